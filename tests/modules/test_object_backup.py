@@ -189,11 +189,16 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
 
     must(cluster.delete(1, f"/{NAME}/db/undone", versionId=backup.put("db/undone", b"bad")))
     assert f"newer change of {NAME}/db/undone. Nothing" in backup.step("retrieve", path=NAME)
-    assert backup.step("retrieve", path=NAME, keep="primary") == "1 versions came back."
+    assert "1 versions came back. 1 keys were left out" in backup.step(
+        "retrieve", path=NAME, keep="primary"
+    )
     assert "End a prefix with a slash" in backup.step("retrieve", path=f"{NAME}/db")
     assert "db/undone (current" in backup.step("compare")
     assert "are complete" in backup.step("compare", keep="primary")
     assert backup.site.get(1, f"/{NAME}/db/undone").body == b"good"
+
+    must(backup.site.put(1, f"/{NAME}/db/undone", b"during a failover"))
+    assert "db/undone (current" in backup.step("compare", keep="primary")
 
     must(backup.site.delete(1, f"/{NAME}/db/undone", versionId=good))
     rule["enabled"] = False

@@ -160,7 +160,7 @@ def test_failback_without_a_rebuild_leaves_the_applications_on_the_standby(
     for key in ("first", "second"):
         drill.done("failover")
         must(drill.paris.request(1, "PUT", f"/data/{key}", body=b"x", keys=APP))
-        assert f"data/{key} (primary: absent" in drill.step("failback")["msg"]
+        assert f"data/{key} (missing" in drill.step("failback")["msg"]
         assert drill.paris.request(1, "GET", f"/data/{key}", keys=KEY).status == 200
         for action in ("rebuild", "rebuild", "failback"):
             drill.done(action)
@@ -288,3 +288,18 @@ def test_lost_standby_is_never_taken_for_the_site_with_the_data(drill: Drill, ki
         assert "was the lost one" in str(drill.done("rebuild")["report"])
         assert version_ids(drill.paris, "/data") == [version]
     assert version_ids(drill.berlin, "/data") == [version]
+
+
+@pytest.mark.nightly
+def test_one_stray_write_does_not_make_a_new_primary_the_site_with_the_data(drill: Drill) -> None:
+    drill.link("bucket")
+    must(drill.berlin.put(1, "/data/old", b"x"))
+    until("its copy", lambda: version_ids(drill.paris, "/data"))
+    drill.berlin.kill(1)
+    drill.done("failover")
+    replace(drill.berlin)
+    module(drill.berlin, "apply", manifest=drill.manifest)
+    must(drill.berlin.put(1, "/data/stray", b"x"))
+    assert "can use the standby" in drill.step("failback", keep="standby")["msg"]
+    assert not drill.step("rebuild", keep="both").get("msg")
+    assert drill.berlin.list(1, "/data").all("Key") == ["old", "stray"]

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-import json
 import os
 import re
 import zoneinfo
@@ -51,20 +50,27 @@ def _offsets(zone: str, local: datetime) -> set[timedelta | None]:
 class Undo:
     """Keeps the undo time of a bucket's unfinished restore, for the run that completes it."""
 
-    def __init__(self, bucket: Bucket, *restore: str) -> None:
-        name = hashlib.sha256(f"{bucket.client.connection.endpoint} {bucket.name}".encode())
-        self._path = Path(os.path.expanduser("~/.cache/oracle1.minio/rewind"), name.hexdigest())
-        self._restore, self.saved = json.dumps(restore), ""
-        with contextlib.suppress(OSError, ValueError):
-            self.saved = json.loads(self._path.read_bytes()).get(self._restore, "")
+    def __init__(self, bucket: Bucket, time: str, *scope: str) -> None:
+        def name(*parts: object) -> str:
+            return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
+
+        self._time, self.saved = time, ""
+        self._scope = name(list(bucket.client.connection.endpoint), bucket.name, scope)
+        folder = os.path.expanduser("~/.cache/oracle1.minio/rewind")
+        self._path = Path(folder, f"{self._scope}-{name(time)}")
+        with contextlib.suppress(OSError):
+            self.saved = self._path.read_bytes().decode()
 
     def save(self, time: str) -> None:
         # Without a home directory, the printed time must do.
         with contextlib.suppress(OSError):
             self._path.parent.mkdir(parents=True, exist_ok=True)
-            self._path.with_suffix(".new").write_bytes(json.dumps({self._restore: time}).encode())
+            self._path.with_suffix(".new").write_bytes(time.encode())
             self._path.with_suffix(".new").replace(self._path)
 
     def forget(self) -> None:
+        """Forget this restore, and an unfinished one that it has undone."""
         with contextlib.suppress(OSError):
-            self._path.unlink()
+            for path in self._path.parent.glob(f"{self._scope}-*"):
+                if path == self._path or path.read_bytes().decode() == self._time:
+                    path.unlink()

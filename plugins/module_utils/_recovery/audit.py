@@ -86,12 +86,13 @@ def audit(
         result.add(Replicated(copies, rules, ignore))
     if result.counts:
         remedies = {
-            "compare.yml with minio_recovery_keep=primary makes the primary's version current there"
+            "after an undo, run compare.yml with minio_recovery_keep=primary, and after writes on "
+            "the replica, rebuild.yml"
             if reason == "current"
             else "resync.yml sends the objects again"
             for reason in result.counts
         }
-        problems.append(f"{result.failure}. {', and '.join(sorted(remedies))}")
+        problems.append(f"{result.failure}. Remedy: {'; '.join(sorted(remedies))}")
     return result.versions, problems
 
 

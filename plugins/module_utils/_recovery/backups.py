@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
@@ -58,7 +59,8 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
         f"primary: copied {conflict}"
         for copies in (buckets if params["keep"] == "primary" and not client.check_mode else ())
         for conflict in copies.conflicts(lines)
-        if served(conflict.primary) and conflict.settle("primary")
+        # Only what the primary has undone. A write on the replica may be from a failover.
+        if served(conflict.primary) == served(conflict.last) != "" and conflict.settle("primary")
     ]
     versions, problems = audit(buckets, lines, sites.PATIENCE)
     if problems:
@@ -73,8 +75,9 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
 
 
 def _chosen(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list[Copies]:
-    """Return the buckets of the path, each with its first target."""
-    path, known = params["path"], dict(reversed(_targets(client, manifest)))
+    """Return the buckets of the path, once for each of their targets."""
+    path, targets = params["path"], _targets(client, manifest)
+    known = dict(targets)
     names = sorted(name for name in known if path == "/" or name == path.partition("/")[0])
     if not names:
         raise NotPossible(
@@ -83,13 +86,33 @@ def _chosen(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> li
         )
     if absent := set(names) - set(BUCKET.names(client)):
         raise NotPossible(f"the bucket {min(absent)} does not exist; run configure.yml first")
-    return [_copies(client, name, known[name], params) for name in names]
+    return [_copies(client, name, target, params) for name, target in targets if name in names]
+
+
+def _readable(buckets: list[Copies], path: str) -> tuple[list[Copies], list[str]]:
+    """Return the replicas that have the path, and the errors of those that cannot be read."""
+    found, errors = [], []
+    for copies in buckets:
+        try:
+            first = next(copies.standby.histories(path), None)
+        except Problem as problem:
+            errors.append(str(problem))
+            continue
+        if first and (path[-1:] in ("", "/") or first[0].key == path):
+            found.append(copies)
+    if not found and not errors:
+        raise NotPossible(
+            f"minio_retrieve_path names {path or 'all keys'!r}, but no replica has such a key. "
+            "End a prefix with a slash"
+        )
+    return found, errors
 
 
 def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
     buckets, keep = _chosen(client, manifest, params), params["keep"]
     path, lines = params["path"].partition("/")[2], Lines(params["progress_path"])
     lines.tell("listing both sites")
+    buckets, failed = _readable(buckets, path)
     replaced = [
         f"{copies.primary.name}/{loss.versions[0].key}"
         for copies in (() if keep in ("primary", "standby") else buckets)
@@ -106,7 +129,7 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     def copy(copies: Copies, loss: Loss) -> tuple[Loss, str]:
         return loss, "" if client.check_mode else restore(copies, loss)
 
-    versions, hidden, failed = 0, 0, []
+    versions, hidden = 0, 0
     changes: list[str] = []
     for copies in buckets:
         due = (loss for loss in losses(copies, path) if keep == "standby" or not loss.replaces)
@@ -115,15 +138,25 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
             versions, hidden = versions + len(loss.versions), hidden + loss.hidden
             changes += [f"{copies.primary.name}/{loss.versions[0].key}"] * (len(changes) < LISTED)
             lines.tell(f"{versions} versions, now in {copies.primary.name}")
-    if failed:
-        raise Problem(
-            f"{len(failed)} keys are not back, and all others are: {some(failed, len(failed))}"
-        )
     report = [f"{versions} versions {'would come' if client.check_mode else 'came'} back."]
+    if failed:
+        raise Problem(f"{report[0]} These have not: {some(failed, len(failed))}")
+    left = Counter(
+        loss.replaces
+        for copies in (() if client.check_mode else buckets)
+        for loss in losses(copies, path)
+    )
+    if left[True]:
+        report.append(f"{left[True]} keys were left out, and serve what they served.")
+    if left[False]:
+        report.append(
+            f"Versions of {left[False]} keys have expired again. If you need them, set `enabled: "
+            "false` on the bucket's lifecycle rules, and repeat this before rewind.yml."
+        )
     if hidden:
         report.append(
             f"{hidden} of their keys end with a delete marker. rewind.yml undoes a delete."
         )
-    if not versions:
+    if not versions and not left:
         report = ["This cluster has all these versions. rewind.yml makes an older one current."]
     return {"versions": versions, "changes": changes, "report": report}

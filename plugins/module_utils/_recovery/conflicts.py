@@ -89,10 +89,22 @@ class Copies:
             for number, (ours, theirs) in enumerate(side_by_side(self.primary, self.standby)):
                 lines.tell(f"{number} keys of {self.primary.name} read on both sites")
                 # A key that the standby lacks stays: the standby may have lost or expired it.
-                if theirs and served(ours) != served(theirs):
+                # A key that is older than the primary's bucket was lost with it, and comes back.
+                known = theirs and (ours or theirs[0].modified > self._created)
+                if known and served(ours) != served(theirs):
                     yield theirs[0].key
 
-        return filter(None, concurrently(self.conflict, differing()))
+        return filter(None, concurrently(self.conflict, () if self.is_lost() else differing()))
+
+    def is_lost(self) -> bool:
+        return self.primary.is_empty() and not self.standby.is_empty()
+
+    @cached_property
+    def _created(self) -> str:
+        root = self.primary.client.s3("GET", attempt="list the buckets").xml(
+            "ListAllMyBucketsResult"
+        )
+        return root.findtext(f".//Bucket[Name='{self.primary.name}']/CreationDate", "")
 
     def conflict(self, key: str) -> Conflict | None:
         """Read a key until it holds still, so that a version in transit does not look removed."""
@@ -131,8 +143,14 @@ class Copies:
 
 def question(conflicts: Iterable[Conflict]) -> str:
     """Name the conflicts, or return "" if there is none."""
-    names, count = [], 0
+    names, count, absent = [], 0, 0
     for count, conflict in enumerate(conflicts, 1):
         names += [str(conflict)] * (count <= NAMED)
+        absent += not conflict.primary and not served(conflict.last)
     more = f"; and {count - NAMED} more" * (count > NAMED)
+    if absent:
+        more += (
+            f". The primary has no version of {absent} of them. If it has lost them, `primary` and "
+            "`both` would hide the only copy: run retrieve.yml first"
+        )
     return f"the sites serve {count} keys differently: {'; '.join(names)}{more}" if count else ""

@@ -79,15 +79,19 @@ class Peer:
         return [Copies(Bucket(primary, name), Bucket(standby, name)) for name in buckets(primary)]
 
     def fall_back(self) -> str:
-        """Name the site with more keys, because a rebuild may be filling the other."""
-        both = {"standby": self.sites.standby, "primary": self.sites.primary}
-        up = {name: site for name, site in both.items() if answers(site)}
-        up = {name: site for name, site in up.items() if filled(site, buckets(site))}
-
-        def keys(name: str) -> int:
-            return sum(1 for one in buckets(up[name]) for _key in Bucket(up[name], one).histories())
-
-        return max(up, key=keys) if len(up) > 1 else "".join(up)
+        """Name the site that lacks fewer of the other's versions."""
+        both = {"primary": self.sites.primary, "standby": self.sites.standby}
+        up = [name for name, site in both.items() if answers(site) and filled(site, buckets(site))]
+        if len(up) < 2:
+            return "".join(up)
+        if not self._is_linked():  # The new site has no replication.
+            return "standby" if membership(self.sites.standby).get("enabled") else "primary"
+        ours, theirs = (
+            peer.sites.comparison(peer.buckets, (), 0).counts["missing"]
+            for peer in (self, self.turned())
+        )
+        stays = "primary" if self.sites.params["action"] == "failover" else "standby"
+        return stays if ours == theirs else "primary" if ours < theirs else "standby"
 
     def check_source(self) -> None:
         if self.has_lost_standby():

@@ -19,6 +19,7 @@ from .audit import paused
 from .conflicts import RETURN
 from .sites import Sites, desired, info, present, same_server
 
+ENCRYPTS = "MINIO_KMS_AUTO_ENCRYPTION"
 # A bucket's settings that replication does not copy, and that its applications rely on.
 SETTINGS = ("object_lock", "default_retention", "access", "policy")
 
@@ -52,14 +53,16 @@ def gaps(sites: Sites) -> Iterator[str]:
             yield f"users outside the manifest cannot log in there: {some(unknown, len(unknown))}"
 
 
-def _encrypts(site: Client) -> bool:
+def _has(site: Client, setting: str) -> bool:
     settings = (server.get("minio_env_vars") or {} for server in info(site)["servers"])
-    return any(one.get("MINIO_KMS_AUTO_ENCRYPTION", "off") != "off" for one in settings)
+    return any(one.get(setting, "off") != "off" for one in settings)
 
 
 def problems(sites: Sites) -> Iterator[str]:
-    encrypts = _encrypts(sites.standby)
-    if sites.primary_answers and _encrypts(sites.primary) and not encrypts:
+    if _has(sites.standby, "MINIO_KEEP_VERSIONS"):
+        yield "the standby is a backup site, where the primary's accounts could remove versions"
+    encrypts = _has(sites.standby, ENCRYPTS)
+    if sites.primary_answers and _has(sites.primary, ENCRYPTS) and not encrypts:
         yield "only the primary encrypts all objects; set minio_server_encryption on the standby"
     for bucket, rules in _replicated(sites):
         yield from (paused(bucket["name"], rule) for rule in rules if rule.get("enabled") is False)

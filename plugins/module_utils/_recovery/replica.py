@@ -9,8 +9,9 @@ import secrets
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .._api.client import Client
 from .._api.errors import NotPossible
-from .._engine.model import Wanted, everything_of
+from .._engine.model import Wanted
 from .._operations.versions import Bucket, served
 from .._resources.bucket import replication
 from .._resources.group import GROUP
@@ -18,7 +19,7 @@ from .._resources.iam import IDENTITIES
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
 from .conflicts import QUESTION, RETURN, Conflict, Copies, question
-from .sites import Sites, answers, buckets, desired, filled, present, same_server
+from .sites import Manifest, Sites, answers, buckets, desired, filled, present, same_server
 
 # An empty group on the primary, from the first copy into its empty buckets until it is complete.
 REFILL = "oracle1-refill"
@@ -49,8 +50,9 @@ class Replica:
                 f"use the endpoint of a replication target ({known or 'there is none'})"
             )
         # An empty group on the standby says that the manifest's accounts there are the primary's.
-        # It is enabled from a failover until the failback.
         self._mark = f"standby-for-{sites.params['cluster']}"
+        # This one exists from a failover until the failback.
+        self._serving = f"serving-for-{sites.params['cluster']}"
         self._own = {sites.standby.access_key} | {
             target.get("access_key") for _name, target in targets
         }
@@ -68,13 +70,10 @@ class Replica:
         return self._mark in GROUP.names(self.sites.standby)
 
     def serves(self) -> bool:
-        mark = GROUP.read(self.sites.standby, everything_of(GROUP, self._mark))
-        return mark is not None and mark.values["status"] == "enabled"
+        return self._serving in GROUP.names(self.sites.standby)
 
-    def _set_mark(self, status: str) -> None:
-        self.sites.apply(
-            self.sites.standby, desired({"groups": [{"name": self._mark, "status": status}]})
-        )
+    def _set_group(self, site: Client, name: str, state: str = "present") -> None:
+        self.sites.apply(site, desired({"groups": [{"name": name, "state": state}]}))
 
     def copies(self) -> list[Copies]:
         """Return the replicated buckets that both sites have."""
@@ -119,16 +118,14 @@ class Replica:
         sites = self.sites
         if not answers(sites.standby):
             return "primary" if answers(sites.primary) and not self.is_lost() else ""
-        if not self.serves():
-            return (
-                "primary"
-                if answers(sites.primary)
-                and (not self.is_lost() or not filled(sites.standby, self.buckets))
-                else ""
-            )
-        if not sites.standby.check_mode:
+        if self.serves() and not sites.standby.check_mode:
             sites.apply(sites.standby, self._accounts())
-        return "standby"
+        if self.serves():
+            return "standby"
+        whole = answers(sites.primary) and not (
+            self.is_lost() and filled(sites.standby, self.buckets)
+        )
+        return "primary" if whole else ""
 
     def check_source(self) -> None:
         """Fail if the standby is the site that was lost."""
@@ -162,12 +159,13 @@ class Replica:
                 )
 
     def fail_over(self) -> None:
-        self._set_mark("enabled")
+        self._set_group(self.sites.standby, self._mark)
+        self._set_group(self.sites.standby, self._serving)
         self.sites.apply(self.sites.standby, self._accounts())
 
     def join(self) -> None:
         if self.is_lost():
-            self.sites.apply(self.sites.primary, desired({"groups": [{"name": REFILL}]}))
+            self._set_group(self.sites.primary, REFILL)
 
     def copy_back(self) -> int:
         sites = self.sites
@@ -175,7 +173,7 @@ class Replica:
         self._open_return()
         sites.resync(self.buckets, self.endpoint)
         versions = sites.compare(self.buckets, ("tags", "locks"))
-        sites.apply(sites.primary, desired({"groups": [{"name": REFILL, "state": "absent"}]}))
+        self._set_group(sites.primary, REFILL, "absent")
         return versions
 
     def _open_return(self) -> None:
@@ -210,9 +208,11 @@ class Replica:
         priority = 1 + max((rule["priority"] for rule in others), default=0)
         return {"id": RETURN, "priority": priority, "deletes": False, "target": target}
 
-    def _lock_out(self) -> None:
-        outcomes = self.sites.apply(self.sites.standby, self._accounts(), check=True)
-        manifest = {
+    def _lock_out(self) -> Manifest:
+        """Return the manifest that disables the applications' enabled accounts on the standby."""
+        accounts = self._accounts() if self._has_served() else []
+        outcomes = self.sites.apply(self.sites.standby, accounts, check=True)
+        return {
             key: [
                 {resource.key: one.wanted.name, "status": "disabled"}
                 for one in outcomes
@@ -222,40 +222,51 @@ class Replica:
             ]
             for key, resource in (("users", USER), ("service_accounts", SERVICE_ACCOUNT))
         }
-        self.sites.apply(self.sites.standby, desired(manifest))
 
     def _returns(self, bucket: str) -> bool:
         rules = replication.read(self.sites.standby, bucket, False).rules()
         return any(same_server(rule["target"].get("endpoint", ""), self.endpoint) for rule in rules)
 
+    def _is_over(self) -> bool:
+        """Whether a failback has ended, and nothing has happened on the standby since."""
+        if self.serves() or any(map(self._returns, self.buckets)) or self.is_lost():
+            return False
+        copies = self.copies()
+        return (
+            len(copies) == len(self.buckets)
+            and not any(one.is_lost() for one in copies)
+            and all(served(one.last) == served(one.primary) for one in self._conflicts())
+            and not any(self._lock_out().values())
+        )
+
     def check_failback(self) -> None:
         """Without a way back, a failback works only if nothing has to come back."""
+        if self._is_over():
+            return
         if self.is_lost() and filled(self.sites.standby, self.buckets):
             raise NotPossible("the primary does not have the objects yet; run rebuild.yml")
-        if not all(map(self._returns, self.buckets)):
-            found = (one for one in self._conflicts() if served(one.last) != served(one.primary))
-            if keys := question(found):
-                raise NotPossible(f"nothing replicates to the primary, and {keys}. Run rebuild.yml")
-        if self.serves():
-            self.ask()
+        closed = {there: here for there, here in self.buckets.items() if not self._returns(there)}
+        if lacking := self.sites.comparison(closed, (), 0).failure:
+            raise NotPossible(f"nothing replicates to the primary, and {lacking}. Run rebuild.yml")
+        self.ask()
 
     def fail_back(self) -> int:
         """Lock the applications out of the standby, so that no write follows the comparison."""
-        sites, serves = self.sites, self.serves()
-        returning = {there: here for there, here in self.buckets.items() if self._returns(there)}
-        if serves:
+        sites, versions = self.sites, 0
+        if not self._is_over():
             self.settle()
-            sites.compare(returning)
+            sites.compare(self.buckets)
             sites.lines.announce(
                 "The primary has the objects. The standby now locks the applications out: "
                 "if this run is interrupted, use the primary, and run failback.yml again"
             )
-            self._lock_out()
-            self.check_failback()
-        sites.await_backlog(returning)
-        versions = sites.compare(returning) if serves or not self._has_served() else 0
-        if serves:
-            self._set_mark("disabled")
+            if any((accounts := self._lock_out()).values()):
+                # A failover of 1.3.0 has not left this group, by which an error lets them in again.
+                self._set_group(sites.standby, self._serving)
+                sites.apply(sites.standby, desired(accounts))
+            sites.await_backlog(self.buckets)
+            versions = sites.compare(self.buckets)
+            self._set_group(sites.standby, self._serving, "absent")
         gone = {"state": "absent"}
         rules = [{"name": name, "replication": [{"id": RETURN, **gone}]} for name in self.buckets]
         sites.apply(sites.standby, desired({"buckets": rules}))

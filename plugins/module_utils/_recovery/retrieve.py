@@ -34,13 +34,11 @@ class Loss(NamedTuple):
 def losses(copies: Copies, path: str) -> Iterator[Loss]:
     """`path` is empty, a prefix with a slash at its end, or a key, whose versions are also read."""
     primary, standby, single = copies.primary, copies.standby, path[-1:] not in ("", "/")
-    known = False
     for ours, theirs in (
         [(primary.history(path), standby.history(path))]
         if single
         else side_by_side(primary, standby, path)
     ):
-        known = known or bool(theirs)
         listed = {item.id for item in ours}
         damaged = {item.id for item in theirs if single and _is_damaged(primary, item)}
         versions = [item for item in theirs if item.id in damaged or item.id not in listed]
@@ -49,11 +47,6 @@ def losses(copies: Copies, path: str) -> Iterator[Loss]:
             yield Loss(
                 versions, damaged, served(ours) not in ("", served(after)), not served(after)
             )
-    if path and not known:
-        raise NotPossible(
-            f"minio_retrieve_path is '{primary.name}/{path}', but the replica has no such key. "
-            "End a prefix with a slash"
-        )
 
 
 def _is_damaged(bucket: Bucket, version: Version) -> bool:

@@ -62,8 +62,10 @@ def same_server(one: str, other: str) -> bool:
 
 def answers(site: Client) -> bool:
     """Whether a site serves requests. A lost site must not delay a failover for long."""
+    hurried = site.like(timeout=min(site.connection.timeout, 15), retries=1)
     try:
-        BUCKET.names(site.like(timeout=min(site.connection.timeout, 10), retries=1))
+        BUCKET.names(hurried)
+        info(hurried)
     except Problem:
         return False
     return True

@@ -73,9 +73,6 @@ def during_rebuild(manifest: Manifest, copied: list[str]) -> Manifest:
 def _failover(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     standby.check_source()
     standby.check_accounts()
-    # With this answer, a primary that works only in part cannot hold up the failover.
-    if sites.params["keep"] == "standby":
-        sites.primary_answers = False
     there, check = buckets(sites.standby), sites.standby.check_mode
     names = {bucket["name"] for bucket in present(sites.manifest.get("buckets"))}
     names.update(buckets(sites.primary) if sites.primary_answers else ())
@@ -171,6 +168,9 @@ def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> P
             "CLUSTER_NAME-root by default. Nothing was changed"
             + (". The primary answers, with the objects that it has received" if usable else "")
         ) from None
+    # With this answer, a primary that works only in part cannot hold up the failover.
+    if (params["action"], params["keep"]) == ("failover", "standby"):
+        sites.primary_answers = False
     if sites.primary_answers and other == deployment(client):
         if params["action"] != "failover" or client.check_mode:
             raise NotPossible(
