@@ -21,6 +21,8 @@ var scriptFixes = map[string]*strings.Replacer{
 		`try{const o=await s.F.buckets.downloadMultipleObjects(e,t,{`, `const rewind=`+rewindOfPage+`;try{const o=await s.F.buckets.downloadMultipleObjects(e,t,{query:{rewind},`,
 		`/objects/download?prefix=${encodeURIComponent(t)}`, `/objects/download?prefix=${encodeURIComponent(t)}&rewind=${encodeURIComponent(`+rewindOfPage+`)}`,
 		`files failed. ${o.statusText}`, `files failed. One of them cannot be read.`,
+		// A failed transfer opens the list that has its error.
+		`].failed=!0`, `].failed=e.objectManager.managerOpen=!0`,
 	),
 	// The retention dialog starts with the object's mode, not with the bucket's default.
 	"static/js/182.6e133743.chunk.js": strings.NewReplacer(
