@@ -16,7 +16,9 @@ from pathlib import Path
 from .._api.errors import NotPossible
 from .versions import Bucket
 
-_TIME = re.compile(r"\[?(\d+-\d+-\d+)[Tt ](\d+:\d\d)(:\d\d)?(\.\d+)?( *)([A-Za-z]+|[+-][\d:]+)\]?")
+_TIME = re.compile(
+    r"\[?(\d+-\d+-\d+)(?: *[Tt] *| )(\d+:\d\d?)(:\d\d?)?(\.\d+)?( *)([A-Za-z]+|[+-][\d:]+)\]?"
+)
 
 
 def instant(written: str) -> datetime:
