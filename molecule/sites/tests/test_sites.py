@@ -24,10 +24,8 @@ from tests.support.scenario.hosts import LAB, ssh
 from tests.support.scenario.playbooks import Run, play
 
 GUIDE = (ROOT / "docs/replication.md").read_text()
-REPLICA, OFFSITE, _COMPARISON, TRUST, LINK, STANDBY = re.findall(
-    r"```yaml\n(.*?)```", GUIDE, re.DOTALL
-)
-FAILOVER, REBUILD, FAILBACK = re.findall(
+REPLICA, OFFSITE, TRUST, LINK, STANDBY = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
+COMPARE, FAILOVER, REBUILD, FAILBACK = re.findall(
     r"^ +ansible-playbook playbooks/(\w+).yml -i inventories/prod$", GUIDE, re.MULTILINE
 )
 ADDRESSES = {site: LAB[f"{site}1"]["ansible_host"] for site in ("berlin", "paris")}
@@ -47,7 +45,6 @@ def as_documented(text: str, site: str) -> dict:
         "198.51.100.10": ADDRESSES["paris"],
         "/group_vars/all/paris.crt": f"/{OTHER[site]}.crt",
         "minio.offsite.example.com": ADDRESSES["paris"],
-        "oracle1-root": "paris-root",
     }
     for old, new in networks.items():
         text = text.replace(old, new)
@@ -224,6 +221,7 @@ def test_lost_site_is_rebuilt_from_its_peer(sites):
     expected = versions(paris)
     berlin.play(REBUILD)
     berlin.play(FAILBACK)
+    berlin.play(COMPARE)
     assert versions(berlin) == expected and len(expected) == 13
     berlin.as_user("ocr").put_object(Bucket="reports", Key="after", Body=b"after")
     wait_until("Paris has the new object", lambda: read(paris, "after") == b"after")
@@ -299,6 +297,7 @@ def test_bucket_is_restored_to_an_earlier_time(sites):
 def test_lost_site_is_rebuilt_from_its_replica(sites):
     berlin, paris = sites.values()
     wait_until("the replica is complete", lambda: len(versions(paris, "oracle1-backups")) == 4)
+    berlin.play(COMPARE)
     berlin.play(FAILOVER, "--check")
     berlin.lose()
     berlin.play(FAILOVER)

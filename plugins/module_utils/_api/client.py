@@ -166,7 +166,8 @@ class Client:
         return dict(self._sent)
 
     @property
-    def check_mode(self) -> bool:
+    def is_read_only(self) -> bool:
+        """Whether writes are refused, as they are in check mode."""
         return self._check_mode
 
     @property

@@ -57,7 +57,7 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
     buckets = [_copies(client, *target, params) for target in _targets(client, manifest)]
     changes = [
         f"primary: copied {conflict}"
-        for copies in (buckets if params["keep"] == "primary" and not client.check_mode else ())
+        for copies in (buckets if params["keep"] == "primary" and not client.is_read_only else ())
         for conflict in copies.conflicts(lines)
         # Only what the primary has undone. A write on the replica may be from a failover.
         if served(conflict.primary) == served(conflict.last) != "" and conflict.settle("primary")
@@ -127,7 +127,7 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
         )
 
     def copy(copies: Copies, loss: Loss) -> tuple[Loss, str]:
-        return loss, "" if client.check_mode else restore(copies, loss)
+        return loss, "" if client.is_read_only else restore(copies, loss)
 
     versions, hidden = 0, 0
     changes: list[str] = []
@@ -138,12 +138,12 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
             versions, hidden = versions + len(loss.versions), hidden + loss.hidden
             changes += [f"{copies.primary.name}/{loss.versions[0].key}"] * (len(changes) < LISTED)
             lines.tell(f"{versions} versions, now in {copies.primary.name}")
-    report = [f"{versions} versions {'would come' if client.check_mode else 'came'} back."]
+    report = [f"{versions} versions {'would come' if client.is_read_only else 'came'} back."]
     if failed:
         raise Problem(f"{report[0]} These have not: {some(failed, len(failed))}")
     left = Counter(
         loss.replaces
-        for copies in (() if client.check_mode else buckets)
+        for copies in (() if client.is_read_only else buckets)
         for loss in losses(copies, path)
     )
     if left[True]:

@@ -118,7 +118,7 @@ class Replica:
         sites = self.sites
         if not answers(sites.standby):
             return "primary" if answers(sites.primary) and not self.is_lost() else ""
-        if self.serves() and not sites.standby.check_mode:
+        if self.serves() and not sites.standby.is_read_only:
             sites.apply(sites.standby, self._accounts())
         if self.serves():
             return "standby"

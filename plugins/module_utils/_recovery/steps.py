@@ -73,7 +73,7 @@ def during_rebuild(manifest: Manifest, copied: list[str]) -> Manifest:
 def _failover(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     standby.check_source()
     standby.check_accounts()
-    there, check = buckets(sites.standby), sites.standby.check_mode
+    there, check = buckets(sites.standby), sites.standby.is_read_only
     names = {bucket["name"] for bucket in present(sites.manifest.get("buckets"))}
     names.update(buckets(sites.primary) if sites.primary_answers else ())
     missing = sorted(
@@ -115,7 +115,7 @@ def _rebuild(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
         standby, follow = standby.turned(), "That site was the lost one. It needs no failback"
         sites = standby.sites
     standby.check_source()
-    only_looks = sites.params["action"] == "locate" or sites.primary.check_mode
+    only_looks = sites.params["action"] == "locate" or sites.primary.is_read_only
     if sites.primary_answers or not only_looks:
         standby.ask()
     if only_looks:
@@ -137,7 +137,7 @@ def _rebuild(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
 def _failback(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     standby.check_source()
     standby.check_failback()
-    if sites.primary.check_mode:
+    if sites.primary.is_read_only:
         return {"report": ["A failback can start. Check mode compares no older versions"]}
     return {"versions": standby.fail_back(), "report": ["Point the applications back to this site"]}
 
@@ -172,7 +172,7 @@ def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> P
     if (params["action"], params["keep"]) == ("failover", "standby"):
         sites.primary_answers = False
     if sites.primary_answers and other == deployment(client):
-        if params["action"] != "failover" or client.check_mode:
+        if params["action"] != "failover" or client.is_read_only:
             raise NotPossible(
                 f"{client.connection.endpoint[0]} and {sites.url} lead to the same cluster; set "
                 "minio_api_endpoint to an address of the primary"
@@ -192,7 +192,7 @@ def _recover(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
             if site := standby.fall_back():
                 url = sites.url if site == "standby" else standby.endpoint
                 advice = [f"The applications can use the {site}, {url}"]
-        if params["action"] == "failover" and sites.primary_answers and not client.check_mode:
+        if params["action"] == "failover" and sites.primary_answers and not client.is_read_only:
             advice.append("minio_recovery_keep=standby fails over without a look at the primary")
         raise Problem(". ".join([str(problem), *advice]), subject=params["action"]) from None
     return {

@@ -1,0 +1,133 @@
+"""The commands of docs/object_backup.md, from the installed archive. These tests must run in file order."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import textwrap
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
+from tests.support import ROOT
+from tests.support.collection.credentials import MASTER
+from tests.support.endpoint import Endpoint
+from tests.support.scenario.hosts import LAB, ssh
+
+GUIDE = (ROOT / "docs/object_backup.md").read_text()
+# getting_started.md says how the playbooks are named without a clone.
+INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, RETRIEVE, *RECOVER = (
+    re.sub(r"playbooks/(\w+).yml", r"oracle1.minio.\1", line)
+    for line in re.findall(r"(?m)^ +((?:ansible-playbook|cp) .*)", GUIDE)
+)
+(RULE,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
+(CONFIG,) = re.findall(
+    r"```ini\n(\[defaults.*?)```", (ROOT / "docs/getting_started.md").read_text(), re.DOTALL
+)
+HOSTS = {"prod": "minio1", "backup": "backup1"}
+REPORT = {"Bucket": "oracle1-backups", "Key": "report.pdf"}
+
+
+def run(folder: Path, line: str) -> str:
+    kept = {
+        key: value
+        for key, value in os.environ.items()
+        if not key.startswith(("ANSIBLE_", "PYTHONPATH"))
+    }
+    kept["ANSIBLE_COLLECTIONS_PATH"] = str(folder / "installed")
+    done = subprocess.run(
+        line,
+        shell=True,
+        cwd=folder,
+        env=kept,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.returncode == 0, f"{line}\n{done.stdout[-4000:]}{done.stderr[-2000:]}"
+    return done.stdout
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory) -> Path:
+    """A controller without a clone. Its samples have the test's hosts, drives and secrets."""
+    folder = tmp_path_factory.mktemp("controller")
+    run(
+        folder,
+        f"ansible-galaxy collection build {ROOT} && ansible-galaxy collection install --no-deps *.tar.gz",
+    )
+    shutil.copytree(
+        folder / "installed/ansible_collections/oracle1/minio/inventories", folder / "inventories"
+    )
+    (folder / "ansible.cfg").write_text(CONFIG)
+    one_host = dict.fromkeys(("minio_server", "minio_lb"), {"hosts": {"minio1": {}}})
+    (folder / "inventories/prod/hosts.yml").write_text(json.dumps(one_host))
+    for site, host in HOSTS.items():
+        (own := folder / "inventories" / site / "host_vars").mkdir()
+        (own / f"{host}.yml").write_text(json.dumps(LAB[host]))
+        edits = f"s,/dev/sdb,/dev/vdb,; s/CHANGE_ME.*/{MASTER}{site}/; s/resources: fail/resources: warn/; /^minio_lb_address/d"
+        run(folder, f"sed -i '{edits}' inventories/{site}/group_vars/all/*.yml")
+    return folder
+
+
+@pytest.fixture(scope="module")
+def s3(folder):
+    (ca := folder / "prod.crt").write_text(
+        private_ca.derived(f"{MASTER}prod", "oracle1", 1).certificate
+    )
+    password = derive.secret(f"{MASTER}prod", "oracle1", "root", 1)
+    return Endpoint(
+        f"https://{LAB['minio1']['ansible_host']}:9000", "oracle1-root", password, str(ca)
+    ).boto3()
+
+
+def versions(s3) -> list:
+    listed = s3.list_object_versions(Bucket=REPORT["Bucket"]).get("Versions", [])
+    return [
+        (item, s3.get_object(**REPORT, VersionId=item["VersionId"])["Body"].read())
+        for item in listed
+    ]
+
+
+def test_backup_site_receives_old_and_new_objects(folder, s3):
+    run(folder, APPLY)
+    s3.put_object(**REPORT, Body=b"older than the backup site")
+    for line in (INSTALL, CREDENTIALS, COPY_CA):
+        run(folder, line)
+    secret = re.search(
+        r"secret_access_key = (.*)", (folder / "replicator/rclone.conf").read_text()
+    )[1]
+    variables = folder / "inventories/prod/group_vars/all"
+    with (variables / "vault.yml").open("a") as vault:
+        vault.write(f"vault_backup_secret_key: {secret}\n")
+    (variables / "backup.yml").write_text(
+        textwrap.dedent(RULE).replace("198.51.100.11", LAB["backup1"]["ansible_host"])
+    )
+    run(folder, APPLY)
+    s3.put_object(**REPORT, Body=os.urandom(1 << 20))
+    output = run(folder, COMPARE)
+    assert "2 versions" in output and len(output.splitlines()) < 40
+
+
+def test_lost_object_comes_back(folder, s3):
+    before = versions(s3)
+    assert not ssh("minio1", "rm", "-r", "/mnt/minio/drive1/oracle1-backups/report.pdf").returncode
+    assert versions(s3) == []
+    run(folder, RETRIEVE)
+    assert versions(s3) == before
+
+
+def test_lost_cluster_comes_back(folder, s3):
+    before = versions(s3)
+    run(
+        folder,
+        "ansible-playbook oracle1.minio.destroy -i inventories/prod -e minio_destroy_confirm=oracle1 -e minio_server_destroy_data=true",
+    )
+    assert "2 versions came back" in [run(folder, line) for line in RECOVER][-1]
+    assert versions(s3) == before
