@@ -1,5 +1,5 @@
 ---
-# Expand the cluster with a new pool. First append the pool to minio_server_pools and add its hosts to the group minio_server.
+# Expand the cluster with a pool of new drives or new hosts. First append it to minio_server_pools (docs/topology.md).
 #   ansible-playbook playbooks/expand.yml -i inventories/prod
 - name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml

@@ -1,5 +1,5 @@
 ---
-# Remove a pool that decommission.yml has emptied. First delete it from minio_server_pools, and move its hosts from the group minio_server
+# Remove a pool that decommission.yml has emptied. First delete it from minio_server_pools, and move hosts without another pool from the group minio_server
 # to the group minio_decommissioned. MinIO is stopped on these hosts. Their drives are not wiped.
 #   ansible-playbook playbooks/remove_pool.yml -i inventories/prod
 - name: Validate the variables and the hosts
@@ -22,7 +22,7 @@
         __minio_topology_kind: remove
 
 - name: Check the drives of the pool
-  hosts: minio_decommissioned
+  hosts: minio_server:minio_decommissioned
   strategy: linear
   gather_facts: false
   any_errors_fatal: true

@@ -102,7 +102,7 @@ info:
           description: Uptime in seconds.
           type: int
         pool:
-          description: Index of its pool.
+          description: Index of its first pool.
           type: int
         drives:
           description: Number of drives in the server.

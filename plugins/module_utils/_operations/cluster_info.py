@@ -87,7 +87,7 @@ def _server(server: Mapping[str, Any]) -> dict[str, Any]:
         "version": server.get("version", ""),
         "commit": server.get("commitID", ""),
         "uptime": server.get("uptime") or 0,
-        "pool": (server.get("poolNumber") or 1) - 1,
+        "pool": min(server.get("poolNumbers") or [server.get("poolNumber") or 1]) - 1,
         "drives": len(server.get("drives") or []),
     }
 

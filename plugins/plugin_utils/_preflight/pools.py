@@ -109,6 +109,7 @@ def _formatted(plan: Facts, servers: Mapping[str, Facts]) -> dict[int, bool]:
             drive
             for host in pool["hosts"]
             for drive in (servers.get(host) or {}).get("drives") or []
+            if drive["path"] in pool["drives"]
         ]
         if seen:
             # A drive with an unreadable format.json could hold data, so count it as formatted.

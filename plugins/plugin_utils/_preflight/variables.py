@@ -336,6 +336,12 @@ def _check_members(
             f"{join(left_out)} is in the group minio_server but in no pool; add it to a pool of "
             "minio_server_pools or remove it from the group"
         )
+    places = {
+        (str(host), str(drive).rstrip("/"))
+        for hosts, drives in members
+        for host in hosts
+        for drive in drives
+    }
     own = {entry["host"]: _paths(entry.get("drives")) for entry in servers}
     for hosts, drives in members:
         wanted = [str(drive).rstrip("/") for drive in drives]
@@ -343,7 +349,7 @@ def _check_members(
             if not own.get(host):
                 continue
             missing = [path for path in wanted if path not in own[host]]
-            surplus = [path for path in own[host] if path not in wanted]
+            surplus = [path for path in own[host] if (host, path) not in places]
             if missing:
                 problems.append(
                     f"{host}: minio_server_drives lacks {join(missing)}, which its pool lists; "
@@ -352,7 +358,8 @@ def _check_members(
             if surplus:
                 problems.append(
                     f"{host}: minio_server_drives has {join(surplus)}, which its pool does not "
-                    "list; add the drive to the pool on all nodes, or remove it"
+                    "list; list it in minio_server_pools, as a new pool if the cluster exists, "
+                    "or remove it"
                 )
 
 

@@ -149,13 +149,18 @@ def _check_balancers(
     ]
 
 
+def has_exporters(groups: Mapping[str, Sequence[str]]) -> bool:
+    """Whether the hosts run exporters, for our Prometheus or for the user's."""
+    return bool(groups.get("minio_monitoring") or groups.get("minio_exporters"))
+
+
 def _parts(name: str, groups: Mapping[str, Sequence[str]]) -> list[str]:
     server, balancer, monitor = (name in (groups.get(group) or []) for group in GROUPS)
     wanted = {
         "load_balancer": balancer,
         "watchdog": server or balancer,
         "monitoring": monitor,
-        "exporter": bool(groups.get("minio_monitoring")),
+        "exporter": has_exporters(groups),
         "server": server,
         "host": True,
     }
@@ -246,16 +251,19 @@ def _unusable(name: str, result: Facts, installed: bool, needs: str) -> str:
 def ordered(pools: Any, order: Sequence[str]) -> Any:
     """Sort each pool's hosts into the order that MinIO already uses.
 
-    A pool with new hosts keeps the inventory's order.
+    A pool with new hosts keeps the inventory's order, after the hosts of earlier pools.
     """
-    if not order:
+    if not order and len(pools) < 2:
         return pools
-    return [
-        {**pool, "hosts": sorted(pool["hosts"], key=list(order).index)}
-        if set(pool["hosts"]) <= set(order)
-        else pool
-        for pool in pools
-    ]
+    known, found = list(order), []
+    earlier: set[str] = set()
+    for pool in pools:
+        hosts = list(pool["hosts"])
+        is_sorted = set(hosts) <= set(known) or earlier & set(hosts)
+        known += hosts
+        earlier |= set(hosts)
+        found.append({**pool, "hosts": sorted(hosts, key=known.index)} if is_sorted else pool)
+    return found
 
 
 def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:

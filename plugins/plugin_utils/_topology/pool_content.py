@@ -20,9 +20,27 @@ SHOWN = 5
 NESTED_FAULTS = frozenset({"DATA-7", "DATA-8"})
 
 
+def _by_share(
+    contents: Mapping[str, Facts], sources: Collection[Any]
+) -> tuple[dict[str, Facts], list[str]]:
+    """Count each host's share of a pool as a node. Returns all contents, and the sources' keys.
+
+    A host in several pools has the `results` of a loop over them. A source is a host or a pool.
+    """
+    found, leaving = {}, []
+    for host, content in contents.items():
+        for number, result in enumerate(content.get("results", [{"content": content}])):
+            found[f"{host} {number}"] = result["content"]
+            if host in sources or result.get("__minio_topology_share") in list(sources):
+                leaving.append(f"{host} {number}")
+    if found and not leaving and any(isinstance(source, Mapping) for source in sources):
+        raise ValueError("no node has listed the drives of the pool")
+    return found, leaving
+
+
 def moving(
     contents: Mapping[str, Facts],
-    nodes: Collection[str],
+    nodes: Collection[Any],
     kind: str,
     aside: bool = False,
     fixed: Collection[str] = (),
@@ -33,7 +51,7 @@ def moving(
     MinIO moves a pool's objects without checking for newer copies in the other pools.
 
     `contents`: the results of oracle1.minio.pool_content_info by node, for all pools.
-    `nodes`: the nodes of the source pools.
+    `nodes`: the source pools, or their nodes.
     `kind`: decommission or rebalance. A rebalance does not move settings.
     `aside`: whether outdated copies may be set aside, that is, moved to .minio.sys/superseded.
     `fixed`: the integrity faults that are fixed in every running server.
@@ -42,6 +60,7 @@ def moving(
     Returns `problems` with their fixes, a `note` about unfinished uploads, the paths of superseded
     `settings`, and `due`, which says whether anything must be set aside.
     """
+    contents, nodes = _by_share(contents, nodes)
     here = {node: contents[node] for node in nodes}
     older = _older_settings(contents, nodes) if kind == "decommission" else []
     superseded, problems = _names(here, "superseded"), []
@@ -116,13 +135,14 @@ def _expiring(buckets: Sequence[Facts]) -> list[str]:
     ]
 
 
-def left(contents: Mapping[str, Facts], nodes: Collection[str]) -> dict[str, Any]:
+def left(contents: Mapping[str, Facts], nodes: Collection[Any]) -> dict[str, Any]:
     """Find the objects and settings that a decommission has left on a pool's nodes.
 
     Only objects on at least two drives count, because a single part cannot be read.
     Returns `left` (whether any remain), `text` (their description), and a `note` about unreadable
     leftovers.
     """
+    contents, nodes = _by_share(contents, nodes)
     contents = {node: contents[node] for node in nodes}
     drives = sum(content["drives"] for content in contents.values())
     objects: Counter[str] = Counter()

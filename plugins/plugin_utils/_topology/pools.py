@@ -19,7 +19,8 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
     """Find the pools that the inventory adds or removes, and check that the change is safe.
 
     Returns `problems` with their fixes, the hosts of the `added` and `removed` pools, and a `note`
-    that describes the change.
+    that describes the change. `shared` says whether such a pool has a host of another pool.
+    `dropped` has the drives of the removed pools, by host.
 
     `plan`: the result of oracle1.minio.topology.
     `info`: the result of oracle1.minio.cluster_info, with cluster and pools.
@@ -84,6 +85,16 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
         "problems": problems,
         "added": come,
         "removed": go,
+        "dropped": {
+            host: sorted(
+                name[len(host) + 1 :]
+                for number in removed
+                for name in live[number]
+                if _host(name) == host
+            )
+            for host in go
+        },
+        "shared": any(_host(name) in come + go for pool in live if pool in wanted for name in pool),
         "note": "; ".join(notes) or "the cluster's pools match the inventory",
     }
 

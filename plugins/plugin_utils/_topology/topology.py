@@ -13,17 +13,17 @@ results with those of MinIO's own code.
 from __future__ import annotations
 
 import ipaddress
-import math
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
 SET_SIZES = range(2, 17)
-POOL_KEYS = frozenset(("hosts", "drives", "parity"))
+POOL_KEYS = frozenset(("hosts", "drives", "parity", "set_size"))
+OVERRIDE = "MINIO_ERASURE_SET_DRIVE_COUNT"
 WIDEST_LABEL = "drives that may be lost per set"
 
 _DIGITS = re.compile(r"(\d+)")
@@ -39,6 +39,7 @@ class Pool:
     number: int
     hosts: list[str]
     drives: list[str]
+    wanted_size: int = 0
     path_style: bool = False
     endpoints: list[tuple[str, str]] = field(default_factory=list)
     set_size: int = 0
@@ -141,7 +142,7 @@ def plan(
     Consecutively numbered hosts become one `{a...b}` pattern. Other names need MinIO's
     configuration file. If the layout is invalid, all numbers are 0 and all lists are empty.
 
-    `pools`: in order, with `hosts`, `drives` and `parity` as in minio_server_pools.
+    `pools`: in order, with `hosts`, `drives`, `parity` and `set_size` as in minio_server_pools.
     `parity`: defaults to MinIO's default for the set size of the first pool.
     `set_drive_count`: MINIO_ERASURE_SET_DRIVE_COUNT, when it is set.
 
@@ -162,24 +163,28 @@ def plan(
     single = len(nodes) == 1
     for pool in parsed:
         _lay_out(pool, single, override)
+    if single and len(parsed) > 1:
+        problems.append("a single host has only one pool; use larger drives (docs/topology.md)")
+    advice = Advice(parsed, wanted, override)
+    for pool in parsed:
         if pool.error:
-            problems.append(f"pool {pool.number}: {pool.error}; {_count_fix(pool, bool(override))}")
+            problems.append(f"pool {pool.number}: {pool.error}; {advice.fix(pool)}")
         elif pool.set_size == 1 and len(parsed) > 1:
             problems.append(
                 f"pool {pool.number}: a single-drive pool cannot be combined with other pools; "
-                "give every pool at least two drives"
+                f"{advice.fix(pool)}"
             )
     result = _empty(problems, warnings, nodes, parsed)
     if not parsed or problems:
         return result
 
     ec = default_parity(parsed[0].set_size) if wanted is None else wanted
-    _check_parity(parsed, ec, wanted, problems)
+    _check_parity(parsed, ec, advice, problems)
     if problems:
         return result
     result.update(_numbers(parsed, ec))
     result.update(_arguments(parsed, scheme, port, override))
-    _check_losses(parsed, ec, bool(override), allow_node_loss, problems, warnings)
+    _check_losses(parsed, ec, advice, allow_node_loss, problems, warnings)
     _advise(parsed, ec, warnings)
     result["table"] = _table(result, parsed, ec, single)
     return result
@@ -204,14 +209,16 @@ def _parse(pools: Any, parity: Any, problems: list[str]) -> tuple[list[Pool], in
         unknown = sorted(str(key) for key in set(pool) - POOL_KEYS)
         if unknown:
             problems.append(
-                f"pool {number}: unknown key {join(unknown)}; the keys are hosts, drives and parity"
+                f"pool {number}: unknown key {join(unknown)}; the keys are hosts, drives, parity "
+                "and set_size"
             )
         hosts = _names(pool.get("hosts"), number, "hosts", problems)
         drives = _names(pool.get("drives"), number, "drives", problems)
         if pool.get("parity") not in (None, ""):
             _add_parity(pool["parity"], f"pool {number}", parities, problems)
+        size = _override(pool.get("set_size"), problems, f"pool {number}: set_size")
         if hosts and drives:
-            parsed.append(Pool(number, hosts, [drive.rstrip("/") or "/" for drive in drives]))
+            parsed.append(Pool(number, hosts, [drive.rstrip("/") or "/" for drive in drives], size))
     _check_names(parsed, problems)
     if len(parities) > 1:
         said = join(f"EC:{value} ({join(places)})" for value, places in sorted(parities.items()))
@@ -253,7 +260,7 @@ def _names(value: Any, number: int, key: str, problems: list[str]) -> list[str]:
 
 
 def _check_names(pools: list[Pool], problems: list[str]) -> None:
-    seen: dict[str, int] = {}
+    seen: dict[str, list[tuple[str, int]]] = {}
     for pool in pools:
         for what, names in (("host", pool.hosts), ("drive", pool.drives)):
             for name, count in Counter(names).items():
@@ -270,12 +277,14 @@ def _check_names(pools: list[Pool], problems: list[str]) -> None:
                     else "use a host name that all nodes resolve, without scheme, port or path"
                 )
                 problems.append(f"pool {pool.number}: {host!r} is not a valid host name; {fix}")
-            if host in seen:
-                problems.append(
-                    f"host {host} is in pool {seen[host]} and in pool {pool.number}; a host "
-                    "can belong to only one pool, so use new hosts for a new pool"
-                )
-            seen.setdefault(host, pool.number)
+            problems += [
+                f"{host}:{drive} of pool {pool.number} overlaps {other} of pool {number}; a new "
+                "pool needs new drives or new hosts"
+                for drive in pool.drives
+                for other, number in seen.get(host, ())
+                if f"{drive}/".startswith(f"{other}/") or other.startswith(f"{drive}/")
+            ]
+            seen.setdefault(host, []).extend((drive, pool.number) for drive in pool.drives)
         for drive in dict.fromkeys(pool.drives):
             if not _PATH.match(drive) or ".." in drive.split("/"):
                 problems.append(
@@ -297,14 +306,12 @@ def _is_ipv6(host: str) -> bool:
         return False
 
 
-def _override(value: Any, problems: list[str]) -> int:
+def _override(value: Any, problems: list[str], name: str = OVERRIDE) -> int:
     if value in (None, "", 0, "0"):
         return 0
     text = str(value)
     if isinstance(value, bool) or not text.isdigit() or int(text) not in SET_SIZES:
-        problems.append(
-            f"MINIO_ERASURE_SET_DRIVE_COUNT is {value!r}; use a number from 2 to 16, or remove it"
-        )
+        problems.append(f"{name} is {value!r}; use a number from 2 to 16, or remove it")
         return 0
     return int(text)
 
@@ -313,25 +320,30 @@ def _lay_out(pool: Pool, single: bool, override: int) -> None:
     pool.path_style = single
     pool.endpoints = [(host, drive) for drive in pool.drives for host in pool.hosts]
     symmetry = len(pool.hosts) if len(pool.hosts) > 1 else len(pool.drives)
-    pool.set_size, pool.error = set_size(len(pool.endpoints), symmetry, override)
+    pool.set_size, pool.error = set_size(
+        len(pool.endpoints), symmetry, override or pool.wanted_size
+    )
+    if not override:
+        pool.error = pool.error.replace(OVERRIDE, "set_size")
+    elif pool.wanted_size not in (0, override):
+        pool.error = f"set_size is {pool.wanted_size}, but {OVERRIDE} applies to all pools"
     pool.sets = len(pool.endpoints) // pool.set_size if pool.set_size else 0
 
 
-def _check_parity(pools: list[Pool], parity: int, wanted: int | None, problems: list[str]) -> None:
+def _check_parity(pools: list[Pool], parity: int, advice: Advice, problems: list[str]) -> None:
     for pool in pools:
         most = pool.set_size // 2
         if parity <= most:
             continue
-        if wanted is None:
+        if advice.parity is None:
             problems.append(
                 f"pool {pool.number}: sets of {pool.set_size} drives allow at most EC:{most}, but "
-                f"the default EC:{parity} of pool 1 applies to all pools; set minio_server_parity: "
-                f"{min(p.set_size // 2 for p in pools)} or give the pool more drives"
+                f"the default EC:{parity} of pool 1 applies to all pools; {advice.fix(pool)}"
             )
         else:
             problems.append(
                 f"pool {pool.number}: parity {parity} is more than half of a set of "
-                f"{pool.set_size} drives; set minio_server_parity: {most} or less"
+                f"{pool.set_size} drives; {advice.fix(pool)}"
             )
 
 
@@ -376,6 +388,7 @@ def _arguments(pools: list[Pool], scheme: str, port: int, override: int) -> dict
     arguments = [_argument(pool, scheme, port) for pool in pools]
     ellipsis = all(
         argument is not None
+        and not any(pool.wanted_size for pool in pools)
         and ("{" in argument or (len(pools) == 1 and len(pools[0].endpoints) == 1))
         for argument in arguments
     )
@@ -418,7 +431,7 @@ def _url(pool: Pool, host: str, drive: str, scheme: str, port: int) -> str:
 def _check_losses(
     pools: list[Pool],
     parity: int,
-    override: bool,
+    advice: Advice,
     allowed: bool,
     problems: list[str],
     warnings: list[str],
@@ -448,50 +461,71 @@ def _check_losses(
             warnings.append(f"{text}; accepted by minio_preflight_allow_node_loss_unsafe")
         else:
             problems.append(
-                f"{text}; {_parity_fix(pools, pool, override)}, or accept the risk with "
+                f"{text}; {advice.fix(pool)}, or accept the risk with "
                 "minio_preflight_allow_node_loss_unsafe: true"
             )
 
 
-def _parity_fix(pools: list[Pool], broken: Pool, override: bool) -> str:
-    for parity in range(1, min(pool.set_size for pool in pools) // 2 + 1):
-        if all(pool.losses(parity, write_quorum(pool.set_size, parity)) > 0 for pool in pools):
-            usable = sum((p.set_size - parity) * p.sets for p in pools) / sum(
-                len(p.endpoints) for p in pools
-            )
-            return f"set minio_server_parity: {parity} ({usable:.1%} usable)"
-    return _count_fix(broken, override)
+@dataclass
+class Advice:
+    """Suggests changes of a refused pool. Each is tried first. `parity` is the inventory's."""
+
+    pools: list[Pool]
+    parity: int | None
+    override: int
+
+    def fix(self, pool: Pool) -> str:
+        sizes = [size for size in SET_SIZES if self._works(replace(pool, wanted_size=size))]
+        parities = [ec for ec in range(1, 9) if self._works(pool, ec)]
+        # A later pool should not change the parity of the running cluster.
+        if sizes and (pool.number > 1 or not parities):
+            return f"add `set_size: {sizes[-1]}` to this pool in minio_server_pools"
+        if parities:
+            ec = min(parities, key=lambda ec: abs(ec - self._parity(self.pools)))
+            total = sum(len(one.endpoints) for one in self.pools)
+            usable = 1 - ec * sum(one.sets for one in self.pools) / total
+            return f"set minio_server_parity: {ec} ({usable:.1%} usable)"
+        if self.override:
+            return f"remove {OVERRIDE} or choose another value"
+        found = [
+            self._count(pool, "drives", "drives per host"),
+            self._count(pool, "hosts", "hosts"),
+        ]
+        if any(found):
+            return f"use {' or '.join(filter(None, found))}"
+        return "choose a layout from docs/sizing.md"
+
+    def _count(self, pool: Pool, key: str, words: str) -> str:
+        """Suggest the nearest number of hosts or drives: rather more hosts, and fewer drives."""
+        near = len(getattr(pool, key)) + (0.1 if key == "hosts" else -0.1)
+        for count in sorted(range(1, int(near) + 17), key=lambda count: abs(count - near))[:16]:
+            names: dict[str, Any] = {key: [str(number) for number in range(count)]}
+            for size in (pool.wanted_size, *reversed(SET_SIZES)):
+                if self._works(replace(pool, **names, wanted_size=size)):
+                    return f"{count} {words}" + f" with `set_size: {size}`" * (
+                        size != pool.wanted_size
+                    )
+        return ""
+
+    def _parity(self, pools: list[Pool]) -> int:
+        return default_parity(pools[0].set_size) if self.parity is None else self.parity
+
+    def _works(self, changed: Pool, parity: int = 0) -> bool:
+        """Whether the pool passes, and every other one that passes now."""
+        _lay_out(changed, len(self.pools) == len(changed.hosts) == 1, self.override)
+        pools = [changed if pool.number == changed.number else pool for pool in self.pools]
+        kept_single = changed.path_style <= self.pools[0].path_style
+        return kept_single and all(
+            _passes(pool, parity or self._parity(pools))
+            for pool in pools
+            if pool is changed or parity or _passes(pool, self._parity(self.pools))
+        )
 
 
-def _count_fix(pool: Pool, override: bool) -> str:
-    """Suggest the nearest number of hosts or drives that would make an unusable pool valid."""
-    if override:
-        return "remove MINIO_ERASURE_SET_DRIVE_COUNT or choose another value"
-    hosts, drives = len(pool.hosts), len(pool.drives)
-    found = []
-    for key, tries in (
-        ("drives per host", [(hosts, drives + step) for step in (-1, 1, -2, 2, -3, 3)]),
-        ("hosts", [(hosts + step, drives) for step in (1, -1, 2, -2, 3, -3)]),
-    ):
-        for more_hosts, more_drives in tries:
-            if more_hosts > 0 and more_drives > 0 and _works(more_hosts, more_drives, hosts == 1):
-                found.append(f"{more_drives if key != 'hosts' else more_hosts} {key}")
-                break
-    return (
-        f"use {' or '.join(found)}"
-        if found
-        else "use at least 3 hosts with the same number of drives"
-    )
-
-
-def _works(hosts: int, drives: int, single: bool) -> bool:
-    if hosts == 1:
-        return single and set_size(drives, drives)[0] > 0
-    size, _error = set_size(hosts * drives, hosts)
-    return bool(size) and any(
-        math.ceil(size / hosts) <= size - write_quorum(size, parity)
-        for parity in range(1, size // 2 + 1)
-    )
+def _passes(pool: Pool, parity: int) -> bool:
+    if pool.error or parity > pool.set_size // 2:
+        return False
+    return pool.path_style or pool.losses(parity, write_quorum(pool.set_size, parity)) > 0
 
 
 def _advise(pools: list[Pool], parity: int, warnings: list[str]) -> None:

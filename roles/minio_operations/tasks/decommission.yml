@@ -52,7 +52,7 @@
   ansible.builtin.debug:
     msg: >-
       {{ 'Pool ' ~ minio_topology_pool ~ ' accepts no new objects. Run decommission.yml again to finish emptying it.' if minio_topology_stop | bool
-      else 'Pool ' ~ minio_topology_pool ~ ' is empty, and clients may write again. Remove it from minio_server_pools, move its hosts
+      else 'Pool ' ~ minio_topology_pool ~ ' is empty, and clients may write again. Remove it from minio_server_pools, move hosts without another pool
       from the group minio_server to the group minio_decommissioned, and run remove_pool.yml soon. Its nodes must stay online until then.' }}
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: not ansible_check_mode

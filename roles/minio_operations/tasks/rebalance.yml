@@ -26,7 +26,7 @@
   ansible.builtin.include_tasks: pools/refuse_damage.yml
   vars:
     __minio_topology_motion: rebalance
-    __minio_topology_leaving: "{{ __minio_nodes }}"
+    __minio_topology_sources: "{{ minio_server_pools }}"
   # This check is reliable only while no objects change. Skip it if clients have not stopped writing
   # (which check mode allows).
   when:

@@ -26,7 +26,8 @@
     bucket: oracle1-verify
     nodes: "{{ __minio_nodes }}"
     drives: "{{ __minio_topology.drives }}"
-    write_quorum: "{{ __minio_topology.write_quorum }}"
+    # MinIO reports the largest quorum of all pools.
+    write_quorum: "{{ __minio_topology.pools | map(attribute='write_quorum') | max }}"
     release: "{{ __minio_release }}"
     certificate_days: "{{ minio_verify_certificate_days }}"
     parity: "{{ __minio_topology.parity if __minio_topology.drives > 1 else omit }}"

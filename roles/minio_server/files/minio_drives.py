@@ -17,6 +17,7 @@ In a new pool all drives are empty. The role minio_server lists them in the file
 
 from __future__ import annotations
 
+import collections
 import contextlib
 import os
 import re
@@ -29,6 +30,7 @@ NEW = os.path.join(os.path.dirname(os.path.abspath(__file__)), "new-drives")
 MOVING = os.path.join(os.path.dirname(NEW), "moving")
 FORMAT = ".minio.sys/format.json"
 HEALING = ".minio.sys/buckets/.healing.bin"
+BUCKET = re.compile(r"[a-z0-9][a-z0-9.-]+")
 UNIT = "minio.service"
 
 
@@ -124,6 +126,27 @@ def before(path: str, number: str | None, user: str, group: str) -> str:
     return ""
 
 
+def copy_buckets(paths: list[str], user: str, group: str) -> None:
+    """Give a new pool's drives the buckets of this host's other drives. MinIO hides a bucket that fewer than half of a host's drives have."""
+    used = [path for path in paths if os.path.exists(os.path.join(path, FORMAT))]
+    if not used or not (empty := set(paths).intersection(new_drives()).difference(used)):
+        return
+    seen = collections.Counter(
+        entry.name for path in used for entry in os.scandir(path) if entry.is_dir()
+    )
+    buckets = {
+        name for name, count in seen.items() if BUCKET.fullmatch(name) and count >= len(used) // 2
+    }
+    for path in empty:
+        there = set(filter(BUCKET.fullmatch, os.listdir(path)))
+        for name in buckets - there:
+            os.mkdir(os.path.join(path, name))
+            give(os.path.join(path, name), user, group)
+        # A client has deleted these since the role prepared the drive.
+        for name in there - buckets:
+            os.rmdir(os.path.join(path, name))
+
+
 def after(path: str, number: str | None, user: str, group: str) -> str:
     """Give the running server a drive that was kept from it during startup. Return a log message or ""."""
     if number is None or os.stat(path).st_uid:
@@ -155,6 +178,11 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
             said = f"was skipped: {error.strerror}"
         if said:
             print(f"drive {path} {said}", flush=True)
+    if action == "before":
+        try:
+            copy_buckets([path for path in paths if path in mounted], user, group)
+        except OSError as error:
+            print(f"the new drives may lack buckets: {error}", flush=True)
     if action == "after" and os.path.exists(NEW):
         os.unlink(NEW)
 

@@ -32,7 +32,11 @@ def servers(known, made):
         name: {
             "pools": known,
             "drives": [
-                {"format_json": {"this": name} if name in made else None, "format_error": ""}
+                {
+                    "path": DRIVE,
+                    "format_json": {"this": name} if name in made else None,
+                    "format_error": "",
+                }
             ],
         }
         for name in [*ONE, *TWO, *ODD]

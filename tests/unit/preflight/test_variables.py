@@ -78,7 +78,7 @@ BAD = {
     ),
     "misspelt key of a pool": (
         everywhere(pools=[{"hosts": NODES, "drivs": ["/d"]}]),
-        ["drivs", "hosts, drives and parity"],
+        ["drivs", "hosts, drives, parity and set_size"],
     ),
     "pools differ": (
         on("minio2", pools=[{"hosts": NODES[:2], "drives": ["/mnt/minio/drive1"]}]),

@@ -288,3 +288,22 @@ def test_fstab_parser_skips_comments_and_decodes_escapes():
     text = "# LABEL=A /mnt/a xfs ro 0 0\nLABEL=A /mnt/my\\040drive xfs noatime,nofail 0 0\nshort\n"
     assert fstab("/mnt/my drive", text) == ["LABEL=A", "xfs", "noatime,nofail"]
     assert fstab("/mnt/a", text) is None
+
+
+def test_new_drives_get_the_buckets_of_the_hosts_other_drives(tmp_path, monkeypatch) -> None:
+    spec = importlib.util.spec_from_file_location("minio_drives", PROGRAM)
+    spec.loader.exec_module(program := importlib.util.module_from_spec(spec))
+    for folder in (
+        "old/.minio.sys/format.json",
+        "old/kept/key",
+        "old/lost+found",
+        "new/deleted",
+        "replaced",
+    ):
+        (tmp_path / folder).mkdir(parents=True)
+    monkeypatch.setattr(program, "new_drives", lambda: [str(tmp_path / "new")])
+    program.copy_buckets(
+        [str(path) for path in tmp_path.iterdir()], tmp_path.owner(), tmp_path.group()
+    )
+    assert [path.name for path in (tmp_path / "new").rglob("*")] == ["kept"]
+    assert not any((tmp_path / "replaced").iterdir())

@@ -378,3 +378,15 @@ def test_objects_left_on_only_one_drive_are_reported_as_unreadable():
         {"minio4": content(objects=["b/k"]), "minio5": content()}, ["minio4", "minio5"]
     )["note"]
     assert note.startswith("1 objects") and "one drive" in note and "(b/k)" in note
+
+
+def test_host_in_two_pools_is_judged_by_pool() -> None:
+    def share(path: str, names: dict[str, int]) -> dict[str, Any]:
+        content = {"drives": 1, "settings": {}, "objects": {"count": len(names), "names": names}}
+        return {"__minio_topology_share": {"drives": [path]}, "content": content}
+
+    hosts = dict.fromkeys("abc", {"results": [share("/old", {}), share("/new", {"bucket/key": 1})]})
+    assert not pool_content.left(hosts, [{"drives": ["/old"]}])["left"]
+    assert pool_content.left(hosts, [{"drives": ["/new"]}])["left"]
+    with pytest.raises(ValueError, match="no node has listed"):
+        pool_content.left(hosts, [{"drives": ["/other"]}])

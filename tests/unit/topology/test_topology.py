@@ -163,9 +163,8 @@ def test_error_for_three_nodes_with_15_drive_erasure_sets_suggests_parity_5(driv
     [
         (2, 1, "use 3 hosts"),
         (2, 4, "use 3 hosts"),
-        (17, 1, "use 18 hosts"),
-        (17, 3, "use 18 hosts"),
-        (19, 1, "use 20 hosts"),
+        (17, 1, "or 18 hosts"),
+        (19, 1, "or 20 hosts"),
         (1, 17, "use 16 drives per host"),
     ],
 )
@@ -175,6 +174,11 @@ def test_error_for_an_invalid_host_or_drive_count_suggests_a_valid_count(hosts, 
     number, what = fix.split()[1:3]
     fixed = pool(int(number), drives) if what == "hosts" else pool(hosts, int(number))
     assert plan([fixed])["problems"] == []
+
+
+def test_error_suggests_a_set_size_if_that_is_enough():
+    assert "add `set_size: 3`" in plan([pool(17, 3)])["problems"][0]
+    assert plan([{**pool(17, 3), "set_size": 3}])["problems"] == []
 
 
 @pytest.mark.parametrize(
@@ -386,7 +390,7 @@ class TestPools:
                 {"hosts": ["c", "d", "e"], "drives": ["/d"]},
             ],
             None,
-            "host c is in pool 1 and in pool 2",
+            "c:/d of pool 2 overlaps /d of pool 1",
         ),
         (
             [{"hosts": ["a", "b", "c"], "drives": ["/d"]}],

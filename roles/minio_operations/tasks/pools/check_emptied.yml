@@ -4,7 +4,8 @@
   vars:
     __minio_topology_aside: false
     __minio_topology_only_drives: true
-    __minio_topology_pool_drives: "{{ minio_server_drives | map(attribute='path') | list }}"
+    __minio_topology_sources: []
+    __minio_topology_shares: "{{ [{'drives': __minio_topology_dropped}] if __minio_topology_dropped else [] }}"
 
 - name: pools | check_emptied | Check that no readable object is left in the pool
   ansible.builtin.assert:
@@ -16,4 +17,4 @@
       minio_server_pools and its hosts back into the group minio_server, then run decommission.yml again.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
-    __minio_topology_leaving: "{{ ansible_play_hosts_all }}"
+    __minio_topology_sources: "{{ ansible_play_hosts_all }}"

@@ -21,6 +21,11 @@
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: __minio_topology_moving.note | length > 0
 
+# The next task replaces its own input while it loops over a node's pools.
+- name: pools | refuse_damage | Note the superseded settings
+  ansible.builtin.set_fact:
+    __minio_topology_older: "{{ __minio_topology_moving.settings }}"
+
 - name: pools | refuse_damage | Set superseded copies aside
   ansible.builtin.include_tasks: pools/list_objects.yml
   vars:

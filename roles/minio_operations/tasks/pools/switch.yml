@@ -4,4 +4,5 @@
     name: oracle1.minio.minio_server
     tasks_from: service
   vars:
-    __minio_server_added: "{{ __minio_topology_change.added }}"
+    # A pool on the same hosts is ready only when all of them know it. So they restart together, while the load balancers hold requests.
+    __minio_server_added: "{{ none if __minio_topology_change.shared else __minio_topology_change.added }}"

@@ -8,16 +8,18 @@ __minio_topology_room: >-
 # The operation that tasks/pools/refuse_damage.yml checks for data loss: `decommission` or
 # `rebalance`.
 __minio_topology_motion: decommission
-# The nodes whose objects will move to other pools.
-__minio_topology_leaving: "{{ minio_server_pools[minio_topology_pool | int - 1].hosts }}"
-__minio_topology_pool_drives: "{{ (minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) | first).drives }}"
-# The content of the drives, by node. It covers all pools, so that their copies of the cluster's
-# settings can be compared.
-__minio_topology_contents: >-
-  {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_content', 'content']))) }}
+# The pools whose objects will move, and the pools of this node.
+__minio_topology_sources: ["{{ minio_server_pools[minio_topology_pool | int - 1] }}"]
+__minio_topology_shares: "{{ minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) }}"
+# The content of the drives. It covers all pools, so that their copies of the cluster's settings can be compared.
+__minio_topology_contents: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__minio_topology_content'))) }}"
+# This host's drives in a pool that is being removed. If the host leaves, these are all its drives.
+__minio_topology_dropped: >-
+  {{ (__minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, 'remove')).dropped.get(inventory_hostname, [])
+  if __minio_topology_cluster is defined else minio_server_drives | map(attribute='path') }}
 # IDs of the data integrity bugs that the inventory's MinIO release has fixed. Empty unless every node runs that release.
 __minio_topology_fixed: "{{ __minio_release_builds.entries | oracle1.minio.fixed_faults(__minio_release, ansible_play_hosts, hostvars) }}"
 __minio_topology_moving: >-
   {{ __minio_topology_contents
-  | oracle1.minio.pool_moving(__minio_topology_leaving, __minio_topology_motion, minio_topology_set_aside | bool, __minio_topology_fixed) }}
-__minio_topology_remains: "{{ __minio_topology_contents | oracle1.minio.pool_left(__minio_topology_leaving) }}"
+  | oracle1.minio.pool_moving(__minio_topology_sources, __minio_topology_motion, minio_topology_set_aside | bool, __minio_topology_fixed) }}
+__minio_topology_remains: "{{ __minio_topology_contents | oracle1.minio.pool_left(__minio_topology_sources) }}"
