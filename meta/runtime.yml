@@ -6,6 +6,7 @@ action_groups:
   minio:
     - apply
     - batch_job
+    - benchmark
     - bucket
     - bucket_compare
     - bucket_rewind

@@ -26,6 +26,7 @@ OWN_EXITS = {
     "port_probe": "connects to other hosts",
     "member_info": "reads a host",
     "pool_content_info": "reads drives",
+    "drive_speed": "measures drives",
     "endpoint_info": "queries one endpoint",
     "prometheus_token": "writes a file, and calls no server",
     "report": "queries Prometheus, and writes a page",
@@ -48,6 +49,7 @@ OF_HOST = {"converge", "files", "sysctl"}
 # Modules that run on nodes. They may use only Python 3.9's standard library.
 ON_NODES = {
     "diagnosis_info",
+    "drive_speed",
     "heal_bucket_settings",
     "redundancy_info",
     "host",

@@ -7,6 +7,10 @@ argument_specs:
         same names call them after preflight and before verification.
       - Each operation reports the affected node or pool and the remaining fault tolerance, and supports check mode.
     options:
+      minio_benchmark_confirm:
+        description: Let C(benchmark.yml) load a cluster that has objects.
+        type: bool
+        default: false
       minio_heal_buckets:
         description: Buckets to heal. If empty, all buckets are healed.
         type: list
@@ -311,6 +315,10 @@ argument_specs:
         description: The step of the recovery.
         type: str
         choices: [failover, locate, rebuild, failback, compare, retrieve]
+
+  benchmark:
+    short_description: Internal. Measure the drives, the network and S3
+    description: For the roles and playbooks of this collection.
 
   resync:
     short_description: Internal. Replicate all objects to the replication targets again

@@ -56,6 +56,11 @@ __minio_awx_templates:
     about: Copy all objects again to a replica that has lost data.
     survey:
       - {variable: minio_resync_buckets, question: "Which buckets? Empty for all.", default: ""}
+  - name: Benchmark
+    playbook: benchmark
+    about: Measure drives, network and S3. Requests wait for ten seconds.
+    survey:
+      - {variable: minio_benchmark_confirm, question: "Also if the cluster is in use?", choices: *switch, default: "false"}
   - name: Retrieve
     playbook: retrieve
     dry_run: true
@@ -102,7 +107,7 @@ __minio_awx_templates:
 # Job templates that change the cluster. They share an instance group that runs one job at a time.
 __minio_awx_serialized:
   [Site, Configure, Restart, Stop, Start, Upgrade, Rotate the CA, Rotate credentials, Replace a drive, Replace a node, Decommission a pool, Rebalance,
-   Add a pool, Remove a pool, Deploy, Restore, Rebuild the site, Fail back]
+   Add a pool, Remove a pool, Deploy, Restore, Rebuild the site, Fail back, Benchmark]
 
 # Scheduled jobs. Times are in UTC.
 __minio_awx_schedules:
