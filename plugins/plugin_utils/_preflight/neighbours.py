@@ -10,6 +10,7 @@ from ansible.plugins.filter.core import to_bool
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 from ansible_collections.oracle1.minio.plugins.module_utils._facts.ports import UNIT as PORT_PROBE
 
+from .._topology.members import has_exporters
 from .model import Check, Cluster, Facts, Findings
 
 # The systemd units that this collection runs, by inventory group. Ports that these units listen on
@@ -95,7 +96,7 @@ def _units(cluster: Cluster, host: str) -> list[str]:
     """The systemd units that the roles manage on this host."""
     groups = cluster.groups
     units = [unit for group in UNITS if host in (groups.get(group) or []) for unit in UNITS[group]]
-    return [*units, f"{EXPORTER}.service"] if groups.get("minio_monitoring") else units
+    return [*units, f"{EXPORTER}.service"] if has_exporters(groups) else units
 
 
 def _owner(listener: Facts) -> str:

@@ -17,6 +17,7 @@ from typing import Any, Callable, NamedTuple
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from .._monitoring import prometheus
+from .._topology.members import has_exporters
 from . import domain
 from .specs import Data, known
 from .values import example, is_type, shown
@@ -97,6 +98,12 @@ RULES = (
     ),
 )
 TEXTS = (
+    like(
+        r"minio_lb_acme_names",
+        r"([a-z0-9][a-z0-9-]*\.)+[a-z][a-z0-9-]*",
+        "list full DNS names in lower case, such as s3.example.com, without wildcards",
+    ),
+    like(r"minio_lb_acme_email", r"|[^\s@]+@[\w.-]+", "write one mail address"),
     Rule(
         r"minio_secret_generations",
         lambda value: all(is_type("int", one) and int(one) > 0 for one in value.values()),
@@ -314,6 +321,23 @@ def check_rules(valid: Sequence[str], values: Data, problems: list[str]) -> None
 
 
 def check_hosts(valid: Sequence[str], values: Data, hosts: set[str], problems: list[str]) -> None:
+    if "minio_lb_acme_names" in valid and (names := values["minio_lb_acme_names"]):
+        own = {
+            *hosts,
+            *(str(values.get(key)) for key in ("minio_tls_shared_name", "minio_address")),
+        }
+        problems += [
+            f"minio_lb_acme_names has {name}, which the hosts use among themselves with their own "
+            "certificates; give your clients another name"
+            for name in names
+            if name in own
+        ]
+        ports = {str(values.get(port)) for port in PORTS}
+        if values.get("minio_tls_source") == "none" or "80" in ports:
+            problems.append(
+                f"minio_lb_acme_names is {names}, which needs TLS and a free port 80; set "
+                "minio_tls_source to private_ca, and no port variable to 80"
+            )
     for name in valid:
         if name in HOSTS:
             named = values[name] if isinstance(values[name], list) else [values[name]]
@@ -387,9 +411,7 @@ def check_ports(
             values.get("minio_grafana_install"), strict=False
         ):
             continue
-        # Skip the Prometheus ports, node exporter included, if the group minio_monitoring is empty:
-        # none of these services is installed then.
-        if name.startswith("minio_prometheus_") and not groups.get("minio_monitoring"):
+        if name.startswith("minio_prometheus_") and not has_exporters(groups):
             continue
         if not here or not is_type("int", value) or int(value) == 0:
             continue

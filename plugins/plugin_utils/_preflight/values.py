@@ -21,6 +21,7 @@ LENGTHS = frozenset(
     (
         "minio_adopt_endpoint minio_adopt_into minio_awx_image minio_awx_project_url "
         "minio_awx_ssh_key_file minio_backup_restore_archive minio_credentials_file "
+        "minio_prometheus_export_dir "
         "minio_grafana_prometheus_authority minio_grafana_service minio_heal_report "
         "minio_lb_address minio_lb_interface minio_move_tasks "
         "minio_report_keep_dir minio_server_maintenance_tasks"

@@ -76,6 +76,9 @@ minio_watchdog_vote_port: 9146
 # Virtual IP (VIP): an unused address that fails over between the load balancers. If empty, clients use the load balancers' own addresses.
 minio_lb_address: ""
 
+# Public DNS names of the load balancers, which get a certificate by ACME (docs/tls.md).
+minio_lb_acme_names: []
+
 # Domain for virtual-host style requests: s3.example.com enables BUCKET.s3.example.com. It is applied to certificates, MinIO and the load balancers
 # (docs/applications.md).
 minio_domain: ""

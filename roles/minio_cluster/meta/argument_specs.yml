@@ -101,6 +101,9 @@ argument_specs:
           parity:
             description: Erasure coding parity (EC:n). MinIO has one setting for the whole cluster, so it must be the same in all pools.
             type: int
+          set_size:
+            description: Drives in each erasure set of this pool. Preflight names it if a pool needs it. It cannot change later.
+            type: int
       minio_server_parity:
         description: >-
           Erasure coding parity, the number of drives per erasure set that may fail. If unset, MinIO's default applies, which in some layouts does not
@@ -146,6 +149,13 @@ argument_specs:
           - It is added to the certificates of the load balancers. If empty, there is no VIP, and clients may use any load balancer.
         type: str
         default: ''
+      minio_lb_acme_names:
+        description:
+          - Public DNS names, for which each load balancer orders and renews a certificate by ACME. This accepts the CA's terms of service.
+          - Port 80 of each name must lead to a load balancer. All other names and addresses keep their certificate.
+        type: list
+        elements: str
+        default: []
       minio_watchdog_vote_port:
         description:
           - Port on which each watchdog reports unreachable servers to the other watchdogs.

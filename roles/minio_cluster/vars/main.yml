@@ -16,6 +16,7 @@ __minio_prepares: "{{ __minio_changing_tags not in [[], ['configure']] }}"
 __minio_servers: "{{ groups['minio_server'] | default([]) | sort }}"
 __minio_balancers: "{{ groups['minio_lb'] | default([]) | sort }}"
 __minio_monitors: "{{ groups['minio_monitoring'] | default([]) | sort }}"
+__minio_has_exporters: "{{ (__minio_monitors + groups['minio_exporters'] | default([])) | length > 0 }}"
 __minio_hosts: "{{ (__minio_servers + __minio_balancers + __minio_monitors) | unique }}"
 # minio_server_pools, with the hosts in the order of the first installation, even if the inventory was reordered since. Preflight
 # reads that order from the hosts.
@@ -90,13 +91,20 @@ __minio_client_timeout: 120
 __minio_lb_status_port: 9145
 # Loopback port of the helper service that makes nginx pause client requests while all nodes restart at once.
 __minio_lb_hold_port: 9147
+# The public certificate and its challenges. SELinux lets nginx read this directory.
+__minio_lb_acme_dir: /etc/nginx/minio_lb_acme
+# TCP and UDP port on which several Alertmanagers share their silences, and the log of sent messages.
+__minio_gossip_port: 9148
+__minio_gossips: "{{ __minio_is_monitor and __minio_monitors | length > 1 }}"
 
 # Ports of this host that other hosts connect to.
 __minio_open_ports: >-
   {{ (([minio_server_api_port, minio_server_console_port] if __minio_is_server else [])
   + ([minio_watchdog_vote_port] if __minio_is_server else [])
   + ([minio_lb_port, minio_lb_console_port] if __minio_is_balancer else [])
-  + ([minio_prometheus_node_port] if __minio_monitors else [])
+  + ([80] if __minio_is_balancer and minio_lb_acme_names else [])
+  + ([minio_prometheus_node_port] if __minio_has_exporters else [])
+  + ([__minio_gossip_port] if __minio_gossips else [])
   + ([minio_prometheus_port, minio_prometheus_alertmanager_port, minio_grafana_port] if __minio_is_monitor else [])) | map('int') | list }}
 
 # Addresses that may use the admin API. The cluster's own hosts are included, because they scrape metrics and run mc.

@@ -38,6 +38,13 @@ minio_lb_access_log: /var/log/nginx/minio_access.log
 # Size in MiB at which the access log or the error log is rotated to FILE.full. Only one rotated file is kept.
 minio_lb_log_mib: 256
 
+# Your own nginx directives for the S3 port's server block, passed on unchanged. `nginx -t` checks them before they are used.
+minio_lb_directives: ""
+
+# The CA for minio_lb_acme_names, and the contact address of your account there.
+minio_lb_acme_url: https://acme-v02.api.letsencrypt.org/directory
+minio_lb_acme_email: ""
+
 # Nodes to drain for maintenance: they get no new requests.
 minio_lb_drained: []
 # Seconds to wait for a drained node's running requests to finish.

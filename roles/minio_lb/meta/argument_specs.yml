@@ -28,6 +28,18 @@ argument_specs:
         type: str
         choices: [intermediate, modern]
         default: intermediate
+      minio_lb_directives:
+        description: Your own nginx directives for the S3 port's C(server) block, passed on unchanged. C(nginx -t) checks them before they are used.
+        type: str
+        default: ""
+      minio_lb_acme_url:
+        description: ACME directory of the CA for C(minio_lb_acme_names).
+        type: str
+        default: https://acme-v02.api.letsencrypt.org/directory
+      minio_lb_acme_email:
+        description: Contact address for a new account at that CA. Some CAs need none.
+        type: str
+        default: ""
       minio_lb_trusted_proxies:
         description:
           - CIDRs of trusted reverse proxies in front of the load balancers. The client IP for rate limits, rules and logs is taken from their

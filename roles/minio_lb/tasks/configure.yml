@@ -20,13 +20,16 @@
 # A service is reloaded if its files changed after it last loaded them, even in an earlier run. This catches a reload that an interrupted run missed.
 - name: configure | Install the load balancer's packages, files and units
   oracle1.minio.host:
-    packages: "{{ __minio_lb_packages[ansible_facts.os_family] + (__minio_lb_address_packages if minio_lb_address else []) }}"
+    packages: >-
+      {{ __minio_lb_packages[ansible_facts.os_family] + (__minio_lb_address_packages if minio_lb_address else [])
+      + (['certbot'] if minio_lb_acme_names else []) }}
     owner: root
     group: root
     files: >-
-      {{ __minio_lb_files + (__minio_lb_address_files if minio_lb_address else [])
+      {{ __minio_lb_files + (__minio_lb_address_files if minio_lb_address else []) + (__minio_lb_acme_files if minio_lb_acme_names else [])
       + (__minio_lb_needrestart_files if minio_lb_address and ansible_facts.os_family == 'Debian' else []) }}
-    units: "{{ [__minio_lb_nginx, __minio_lb_disk_timer] + (__minio_lb_address_units if minio_lb_address else __minio_lb_address_stopped) }}"
+    units: >-
+      {{ [__minio_lb_nginx, __minio_lb_disk_timer, __minio_lb_acme_timer] + (__minio_lb_address_units if minio_lb_address else __minio_lb_address_stopped) }}
   module_defaults:
     ansible.builtin.apt:
       install_recommends: false

@@ -14,7 +14,9 @@
 
 - name: remove | Release the VIP, close the ports and stop nginx
   oracle1.minio.host:
-    units: "{{ __minio_lb_address_stopped + [{'name': __minio_lb_socket_unit, 'state': 'stopped'}, __minio_lb_disk_timer | combine({'state': 'stopped'})] }}"
+    units: >-
+      {{ (__minio_lb_address_stopped + [{'name': __minio_lb_socket_unit}, __minio_lb_disk_timer, __minio_lb_acme_timer])
+      | map('combine', {'state': 'stopped'}) }}
 
 - name: remove | Remove nginx and its configuration
   ansible.builtin.package:
@@ -45,5 +47,10 @@
       - {path: "/etc/systemd/system/{{ __minio_lb_address_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_clients_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_socket_unit }}", state: absent}
+      - {path: "{{ __minio_lb_acme_dir }}", state: absent}
+      - {path: "{{ __minio_lb_acme_program }}", state: absent}
+      - {path: "{{ __minio_lb_acme_unit }}.service", state: absent}
+      - {path: "{{ __minio_lb_acme_unit }}.timer", state: absent}
+      - {path: /var/lib/minio-lb-acme, state: absent}
       # The drop-in marks nginx as managed by this collection. It is deleted last, so that the next run can finish an interrupted removal.
       - {path: "{{ __minio_lb_drop_in | dirname }}", state: absent}

@@ -200,5 +200,17 @@ __minio_lb_address_stopped:
   - {name: "{{ __minio_lb_address_unit }}", state: stopped}
   - {name: "{{ __minio_lb_clients_unit }}", state: stopped}
 
+__minio_lb_acme_program: /usr/local/lib/minio_lb_acme.py
+__minio_lb_acme_unit: /etc/systemd/system/minio-lb-acme
+__minio_lb_acme_timer: {name: minio-lb-acme.timer, state: "{{ 'started' if minio_lb_acme_names else 'stopped' }}"}
+__minio_lb_acme_files:
+  - {path: "{{ __minio_lb_acme_dir }}", state: directory}
+  - {path: "{{ __minio_lb_acme_dir }}/www", state: directory}
+  - path: "{{ __minio_lb_acme_dir }}/order.json"
+    content: "{{ ({'url': minio_lb_acme_url, 'email': minio_lb_acme_email, 'names': minio_lb_acme_names} | to_nice_json ~ '\n') | string }}"
+  - {path: "{{ __minio_lb_acme_program }}", content: "{{ lookup('ansible.builtin.file', 'minio_lb_acme.py', rstrip=false) }}"}
+  - {path: "{{ __minio_lb_acme_unit }}.service", content: "{{ lookup('oracle1.minio.template', 'acme.service.j2') }}"}
+  - {path: "{{ __minio_lb_acme_unit }}.timer", content: "{{ lookup('oracle1.minio.template', 'acme.timer.j2') }}"}
+
 __minio_lb_ciphers: >-
   ECDHE-ECDSA-AES128-GCM-SHA256:ECDHE-RSA-AES128-GCM-SHA256:ECDHE-ECDSA-AES256-GCM-SHA384:ECDHE-RSA-AES256-GCM-SHA384:ECDHE-ECDSA-CHACHA20-POLY1305:ECDHE-RSA-CHACHA20-POLY1305
