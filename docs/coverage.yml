@@ -312,5 +312,5 @@
       note: none, because it is for MinIO's developers
       mc: support profile
     - feature: speed test
-      note: none, because it loads the cluster
+      note: benchmark.yml
       mc: support perf

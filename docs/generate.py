@@ -370,7 +370,8 @@ def pages() -> dict[Path, str]:
     ]
     # Document only the public modules, which are those in the action group `minio`.
     modules = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["action_groups"]["minio"]
-    modules.remove("standby")  # Internal, but needs the connection options.
+    for internal in ("benchmark", "standby"):  # They need the connection options.
+        modules.remove(internal)
     for kind, folder, names in (
         ("module", "modules", modules),
         ("lookup", "lookup", ["authority", "secret"]),

@@ -1,5 +1,5 @@
 ---
-# Install Prometheus, Alertmanager, exporters and Grafana. Installs nothing if the group minio_monitoring is empty.
+# Install Prometheus, Alertmanager, exporters and Grafana. Installs nothing if the groups minio_monitoring and minio_exporters are empty.
 - name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:
@@ -9,7 +9,9 @@
   ansible.builtin.import_playbook: _leave.yml
 
 - name: Prepare the hosts, unless deploy.yml has done so
-  hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) and __minio_is_part is not defined else '!all' }}"
+  hosts: >-
+    {{ 'minio_monitoring:minio_server:minio_lb' if (groups.get('minio_monitoring') or groups.get('minio_exporters')) and __minio_is_part is not defined
+    else '!all' }}
   strategy: linear
   gather_facts: false
   become: true
@@ -37,7 +39,7 @@
           when: __minio_host_state.facts is not defined
 
 - name: Install monitoring
-  hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups['minio_monitoring'] | default([]) else 'minio_monitoring' }}"
+  hosts: "{{ 'minio_monitoring:minio_server:minio_lb' if groups.get('minio_monitoring') or groups.get('minio_exporters') else 'minio_monitoring' }}"
   strategy: linear
   gather_facts: false
   become: true

@@ -113,13 +113,20 @@ RELEASE = {
     "upstream": tests([*PYTEST, "-rP"], "tests/server/upstream", *SERVER),
     "arm64": tests(PYTEST, "tests/server/arm64", *SERVER, "tests/server/checker"),
     "modules": tests(PARALLEL, "tests/modules", *COLLECTION),
+    # These tests mostly wait for alerts.
+    "alerts": tests(
+        [*PYTEST, "-n", "6", "--maxschedchunk", "1"],
+        "tests/alerts",
+        *COLLECTION,
+        "docs/monitoring.md#| ",
+    ),
     "clients": tests(PYTEST, "tests/clients", *COLLECTION),
     "sso": tests(PYTEST, "tests/sso", *COLLECTION),
     "molecule-default": scenario("default"),
     **{f"molecule-{name}": scenario(name) for name in ("full", "operations")},
     **{f"molecule-{name}": scenario(name) for name in ("ordinary", "debian13", "topology")},
-    **{f"molecule-{name}": scenario(name) for name in ("adopt", "sites")},
-    "molecule-offline": scenario("offline", "galaxy.yml"),
+    "molecule-adopt": scenario("adopt"),
+    **{f"molecule-{name}": scenario(name, "galaxy.yml") for name in ("sites", "offline")},
     "molecule-releases": scenario("releases"),
     **{f"molecule-{name}": lookalike(name, "molecule test") for name in ("rocky9", "ubuntu2404")},
 }

@@ -20,6 +20,7 @@ jobs:
           - arm64
           - modules clients
           - sso
+          - alerts
           - molecule-default
           - molecule-full
           - molecule-operations

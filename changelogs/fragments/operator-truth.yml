@@ -5,7 +5,13 @@ minor_changes:
   - minio_prometheus - ``minio_prometheus_heartbeat`` lets an outside service notice when the monitoring stops.
   - minio_prometheus - new alerts ``MinioDriveErrors``, ``MinioNodeRestarting`` and ``MinioBucketNearQuota``.
   - awx.yml creates the templates Add a pool, Remove a pool, Deploy, Restore and Resync. The execution environment pins Ansible and its collections.
+  - minio_prometheus - several monitors send each message once, and the sample has two. They use port 9148, TCP and UDP.
+    If you use your own firewall, open it between the monitors and close it to others.
 bugfixes:
+  - server - ``mc tag set`` and the console can tag an object. A request with an unsigned payload got HTTP 500.
+  - console - unchanged dialogs keep versioning, anonymous rules, retention and compression as they are.
+  - minio_prometheus - ``MinioReplicationBacklog`` could not reach its threshold, and ``MinioVersionSkew`` missed two builds of one release.
+  - minio_grafana - a second cluster gets its own data source in a shared Grafana. ``#`` and ``;`` in ``minio_grafana_settings`` stay part of the value.
   - A manifest variable, or a key in it, that is defined twice for one group or host is refused. Prune could delete the users of the first definition.
   - In AWX, a bucket or prefix such as ``0042`` stays text. Rewind could restore other keys.
   - drift.yml keeps the differences of the manifest if one of its objects fails.

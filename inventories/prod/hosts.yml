@@ -20,7 +20,9 @@ all:
         minio2:
         minio3:
 
-    # Prometheus, Alertmanager and Grafana: on a node or on a dedicated host. Leave the group empty to install no monitoring.
+    # Prometheus, Alertmanager and Grafana: on nodes or on dedicated hosts. With two, each reports the loss of the other.
+    # Leave the group empty to install no monitoring.
     minio_monitoring:
       hosts:
+        minio2:
         minio3:

@@ -18,6 +18,7 @@
             argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/../../tests/grafana/repository.py", "{{ __molecule_packages }}"]
           delegate_to: localhost
           become: false
+          throttle: 1
           changed_when: true
 
         - name: Unpack the repository

@@ -157,6 +157,10 @@ deploy minio_lb:
   - [minio_lb_certificate_key, /srv/own.key, *nginx, ssl_certificate_key /srv/own.key;]
   - [minio_lb_tls_profile, modern, *nginx, " ssl_protocols TLSv1.3;"]
   - [minio_lb_exceptions, {replication: [198.51.100.0/24]}, *nginx, geo $minio_lb_allowed ... 198.51.100.0/24 1;, unpatched]
+  - [minio_lb_acme_names, [s3.example.com], *nginx, server_name s3.example.com;]
+  - [minio_lb_acme_email, ops@example.com, &order /etc/nginx/minio_lb_acme/order.json, ops@example.com, acme]
+  - [minio_lb_acme_url, "https://example.com/dir", *order, "https://example.com/dir", acme]
+  - [minio_lb_directives, client_max_body_size 1g;, *nginx, client_max_body_size 1g;]
   - [minio_lb_trusted_proxies, [198.51.100.0/24], *nginx, set_real_ip_from 198.51.100.0/24;]
   - [minio_lb_read_timeout, 77, *nginx, proxy_read_timeout 77s; proxy_send_timeout 77s;]
   - [minio_lb_repeat_kib, 512, *nginx, client_body_buffer_size 512k;]
@@ -186,6 +190,7 @@ monitoring minio_prometheus:
   - [minio_prometheus_node_port, 7100, /etc/systemd/system/prometheus-node-exporter.service.d/oracle1_minio.conf, "--web.listen-address=:7100"]
   - [minio_prometheus_web_user, viewer, /etc/prometheus/web.yml, "basic_auth_users: viewer: $2b$"]
   - [minio_prometheus_web_password, own-password, /etc/prometheus/secrets/web-password, own-password]
+  - [minio_prometheus_export_dir, own, host.files, '"path": "$PWD/own/oracle1/scrape.yml']
   - [minio_prometheus_remote_write, [{url: *url}], &prometheus /etc/prometheus/prometheus.yml, "remote_write: - url: https://example.com/sub/"]
   - [minio_prometheus_extra_scrape_configs, [{job_name: own}], *prometheus, "job_name: own"]
   - [minio_prometheus_extra_rule_files, [/srv/rules.yml], *prometheus, "rule_files: ... - /srv/rules.yml"]
@@ -193,7 +198,7 @@ monitoring minio_prometheus:
   - [minio_prometheus_interval, 20, *prometheus, "scrape_interval: 20s"]
   - [minio_prometheus_pace, 0.2, *prometheus, "scrape_interval: 3s"]
   - [minio_prometheus_runbook_url, "https://example.com/book", &rules /etc/prometheus/oracle1_minio.rules.yml, "https://example.com/book#minionodedown"]
-  - [minio_prometheus_limits, {replication_backlog: 77}, *rules, 'queued_count{job="minio-node"}) > 77']
+  - [minio_prometheus_limits, {replication_backlog: 77}, *rules, 'queued_count{job="minio-node"})) > 77']
   - [minio_prometheus_receivers, [{name: ops, webhook: {url: *url}}], &alertmanager /etc/prometheus/alertmanager.yml, "url: https://example.com/sub/"]
   - [minio_prometheus_routes, [{receiver: ops, matchers: [team=storage]}], *alertmanager, "routes: ... - team=storage", receiver]
   - [minio_prometheus_heartbeat, ops, *alertmanager, "receiver: ops ... MinioHeartbeat", receiver]
@@ -259,6 +264,9 @@ heal minio_operations:
 
 resync minio_operations:
   - [minio_resync_buckets, "photos,logs", replication_resync.buckets, [photos, logs]]
+
+benchmark minio_operations:
+  - [minio_benchmark_confirm, true, benchmark.confirmed, true]
 
 failover minio_operations:
   - [minio_standby, {endpoint: "https://paris.example.com:9000"}, standby.standby, {endpoint: "https://paris.example.com:9000"}]

@@ -64,6 +64,7 @@ client_dir: {vars: {minio_credentials_dir: /srv/client}}
 check:
   vars: {ansible_check_mode: true}
 receiver: {vars: {minio_prometheus_receivers: [{name: ops, webhook: {url: "https://example.com/hook"}}]}}
+acme: {vars: {minio_lb_acme_names: [s3.example.com]}}
 archive: {vars: {minio_backup_restore_archive: a.tar.cms}}
 successor: {vars: {minio_accounts: [{access_key: old, successor: new}]}}
 no_repository: {results: {uri: {status: -1}}}

@@ -35,6 +35,8 @@ OF_HOSTS = {
     "server_info",
     "server_tuning",
     "standby",
+    "benchmark",
+    "drive_speed",
 }
 
 

@@ -11,6 +11,7 @@ from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
 
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring.grafana import source
 from docs import dashboards
 from docs.dashboards import panels
 from tests.meta import repository
@@ -52,9 +53,7 @@ def test_dashboard_has_datasource_cluster_node_and_bucket_variables(path: str) -
         "node",
         "bucket",
     ]
-    assert f"uid: {board['templating']['list'][0]['current']['value']}\n" in repository.text(
-        "roles/minio_grafana/templates/source.yml.j2"
-    )
+    assert board["templating"]["list"][0]["current"]["value"] == source([], "any", "")["uid"]
     (link,) = board["links"]
     assert (
         link["type"] == "dashboards"

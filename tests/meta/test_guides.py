@@ -31,11 +31,11 @@ GUIDES = [
     if path.endswith(".md") and path.count("/") < 2
 ]
 # The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris.
-INVENTORIES = ("inventories/prod", "inventories/adopted", "inventories/paris")
+INVENTORIES = ("inventories/prod", "inventories/backup", "inventories/adopted", "inventories/paris")
 # Valid variables that no argument spec declares. minio_destroy_confirm is an input of destroy.yml,
 # and move.yml passes minio_move_step to the user's own tasks.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
-GROUPS = {"minio_decommissioned", "minio_leaving", "minio_old"}
+GROUPS = {"minio_decommissioned", "minio_exporters", "minio_leaving", "minio_old"}
 PART = "minio_configure_manifest_"
 # Ansible's commands and their argument parsers.
 ANSIBLE = {
@@ -47,7 +47,7 @@ ANSIBLE = {
 # The programs that shell examples in the documentation are allowed to call.
 PROGRAMS = {
     *ANSIBLE,
-    *"make molecule python python3 pip mc systemctl journalctl systemd-analyze".split(),
+    *"make molecule python python3 pip mc rclone systemctl journalctl systemd-analyze".split(),
     *". apt cd chown cp curl df docker echo eval export find git go grep mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
     *"sudo touch umask useradd xfs_growfs".split(),
 }

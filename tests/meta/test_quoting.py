@@ -43,6 +43,7 @@ INVENTORY: dict[str, Any] = {
     "minio_server_encryption": "all",
     "minio_address": "2001:db8::11",
     "minio_lb_address": "2001:db8::10",
+    "minio_lb_acme_names": ["s3.example.com"],
     "minio_lb_interface": "eth0",
     "minio_lb_listen_addresses": ["0.0.0.0"],
     "minio_lb_client_requests": 100,
@@ -230,7 +231,8 @@ def comparable(parsed: Any, mark: str = MARK) -> str:
 
 REACHING = sorted(
     name
-    for name in {*DEFINED, *INVENTORY}
+    # The directives are nginx's own syntax, and are passed unchanged.
+    for name in {*DEFINED, *INVENTORY} - {"minio_lb_directives"}
     if name.startswith("minio_") and any(name in names_in(template) for template in TEMPLATES)
 )
 

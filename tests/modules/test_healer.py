@@ -62,10 +62,10 @@ class Healers:
             **more,
         }
 
-    def start(self, *nodes: int) -> None:
+    def start(self, *nodes: int, **more) -> None:
         for node in nodes:
             path = self.directory(node) / "settings.json"
-            settings = self.settings(node)
+            settings = self.settings(node, **more)
             path.write_text(json.dumps(settings))
             self.processes[node] = subprocess.Popen(
                 [sys.executable, "-S", "-m", "module_utils._node.healer", path],

@@ -44,3 +44,18 @@ def _unpack(target: Path, name: str, packages: list[str]) -> None:
             raise RuntimeError(
                 f"{name} is not installed, and the package {packages[0]} could not be downloaded:\n{done.stdout}{done.stderr}"
             )
+
+
+def from_suite(package: str, suite: str) -> Path:
+    """Unpack a package of another Debian release into the cache, and return its root."""
+    target = CACHE / f"{package}-{suite}"
+    script = """
+        mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -1)
+        echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $1 main" > list
+        own="-qq -o Dir::Etc::sourcelist=$PWD/list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$PWD/lists -o Dir::Cache=$PWD"
+        apt-get $own update; apt-get $own download "$0/$1"; dpkg -x "$0"_*.deb new; mv new root
+    """
+    if not (target / "root").exists():
+        (target / "lists/partial").mkdir(parents=True, exist_ok=True)
+        subprocess.run(["sh", "-ec", script, package, suite], cwd=target, check=True)
+    return target / "root"

@@ -46,12 +46,14 @@ ANSWERS = {
     },
     "Replace a node": {"minio_topology_host": NODES[1]},
     "Decommission a pool": {"minio_topology_pool": "1", "minio_topology_writes_stopped": "false"},
+    "Benchmark": {"minio_benchmark_confirm": "true"},
     "Rebalance": {"minio_topology_writes_stopped": "false"},
 }
 REFUSED = {
     "Decommission a pool": "pool",
     "Rebalance": "there is only one pool",
     **dict.fromkeys(("Fail over", "Rebuild the site", "Fail back"), "minio_standby lacks"),
+    **dict.fromkeys(("Compare", "Retrieve"), "replicates no bucket"),
 }
 # These need another pool, a replica or an empty cluster. Other scenarios run their playbooks, without ansible-runner.
 ELSEWHERE = {"Add a pool", "Remove a pool", "Resync", "Deploy", "Restore"}
@@ -161,9 +163,12 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
         symlinks=True,
         ignore=lambda folder, _names: ["lib"] if folder == str(runner) else [],
     )
-    (job / "env/extravars").write_text(
-        json.dumps({"awx_job_id": 7, "minio_master_secret": MASTER, **ANSWERS.get(name, {})})
-    )
+    # AWX marks each text that a user has entered (awx/main/utils/safe_yaml.py).
+    answers = [
+        f"!unsafe '{key}': !unsafe '{text}'\n" for key, text in ANSWERS.get(name, {}).items()
+    ]
+    own = yaml.safe_dump({"awx_job_id": 7, "minio_master_secret": MASTER})
+    (job / "env/extravars").write_text("".join([own, *answers]))
     if template.get("type") == "check" or name in CHECKED:
         (job / "env/cmdline").write_text("--check --diff")
     subprocess.run(["chown", "-R", "1000:0", str(job)], check=True)

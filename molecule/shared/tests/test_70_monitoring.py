@@ -16,7 +16,7 @@ from botocore.exceptions import ClientError
 from docs import dashboards
 from tests.support.collection.credentials import secret
 from tests.support.scenario.health import wait_until
-from tests.support.scenario.hosts import LAB, MEMBERS, MONITOR, ssh
+from tests.support.scenario.hosts import LAB, MEMBERS, MONITOR, MONITORS, ssh
 from tests.support.scenario.monitoring import (
     load,  # noqa: F401 fixtures
     prometheus,  # noqa: F401 fixtures
@@ -30,15 +30,15 @@ TARGETS = {
     "minio-node": 3,
     "minio-resource": 1,
     "node": len(MEMBERS),
-    "prometheus": 1,
-    "alertmanager": 1,
+    "prometheus": len(MONITORS),
+    "alertmanager": len(MONITORS),
 }
 # Matches the metrics that may be missing, because they appear only after an event such as an error, or with a replica, tier or
 # notification target (tests/modules/test_remote_alerts.py has these). All other metrics in the alert rules must exist.
 ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
-    r"|minio_(node_replication_backlog_age_seconds|node_tier_online|cluster_usage_buckets_quota_total_bytes|notify_target_(set_aside_events|failed_events|queue_length))"
+    r"|minio_(node_replication_backlog_|node_tier_online|cluster_usage_buckets_quota_total_bytes|notify_target_(set_aside_events|failed_events|queue_length))"
 )
 
 

@@ -18,7 +18,7 @@ def services(inputs: Data) -> dict[str, Any]:
 
     `inputs`: is_server, is_balancer, is_monitor, the groups servers, balancers and monitors,
     watchdog, vpn, vip, open_ports (TCP), and ports (api, console, vote, exporter, lb, lb_console,
-    lb_status, prometheus, alertmanager, grafana, vpn).
+    lb_status, prometheus, alertmanager, gossip, grafana, vpn).
 
     programs: services that the operator may have installed already (module `host_programs`).
     node_ports, admin_ports: TCP ports that the firewall restricts. The public S3 port is in
@@ -27,7 +27,7 @@ def services(inputs: Data) -> dict[str, Any]:
     connects: the ports of other hosts that this host uses (module `port_probe`).
     """
     server, balancer, monitor = inputs["is_server"], inputs["is_balancer"], inputs["is_monitor"]
-    proxied, monitored = inputs["balancers"], inputs["monitors"]
+    proxied, monitored = inputs["balancers"], inputs["monitors"] or inputs.get("has_exporters")
 
     def chosen(wanted: Data) -> list[str]:
         return [name for name, is_wanted in wanted.items() if is_wanted]
@@ -35,7 +35,8 @@ def services(inputs: Data) -> dict[str, Any]:
     def ports(**wanted: object) -> list[int]:
         return [int(inputs["ports"][name]) for name in chosen(wanted)]
 
-    udp = ports(vpn=inputs["vpn"], lb_status=inputs["vip"] and balancer)
+    gossip = monitor and len(inputs["monitors"]) > 1
+    udp = ports(vpn=inputs["vpn"], lb_status=inputs["vip"] and balancer, gossip=gossip)
     return {
         "programs": chosen(
             {
@@ -47,7 +48,11 @@ def services(inputs: Data) -> dict[str, Any]:
             }
         ),
         "node_ports": ports(
-            api=server and proxied, console=server and proxied, vote=server, exporter=monitored
+            api=server and proxied,
+            console=server and proxied,
+            vote=server,
+            exporter=monitored,
+            gossip=gossip,
         ),
         "admin_ports": ports(
             lb_console=balancer,
@@ -76,6 +81,7 @@ def _connects(inputs: Data) -> list[dict[str, Any]]:
         (monitor, sorted({*servers, *balancers, *monitors}), "exporter", "node exporter"),
         (server, monitors, "prometheus", "Prometheus"),
         (monitor, monitors, "alertmanager", "Alertmanager"),
+        (monitor and len(monitors) > 1, monitors, "gossip", "Alertmanager's gossip"),
     )
     return [
         {

@@ -16,10 +16,13 @@ from .._network.addresses import is_loopback, local_address, peer_address, route
 Data = Mapping[str, Any]
 
 
-def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> dict[str, bool]:
+def state(
+    install: bool, binary: Data, repository: Data, check_mode: bool, sources: Data | None = None
+) -> dict[str, Any]:
     """Determine whether Grafana can be downloaded, and whether it will exist on this host.
 
     `binary`, `repository`: like the results of the modules stat and uri, or empty.
+    `sources`: the arguments of `source`, whose result is returned as names.
 
     download: the package repository is reachable.
     available: Grafana is installed, can be installed, or is managed by the operator.
@@ -32,6 +35,7 @@ def state(install: bool, binary: Data, repository: Data, check_mode: bool) -> di
         "download": download,
         "available": available,
         "present": available and not (check_mode and missing),
+        "names": source(**sources) if sources else {},
     }
 
 
@@ -79,16 +83,3 @@ def source(found: Sequence[str], cluster: str, prometheus: str) -> dict[str, Any
         uid = f"minio-{hashlib.sha256(cluster.encode()).hexdigest()[:16]}"
         names = {"file": f"minio-{cluster}.yml", "name": f"MinIO Prometheus {cluster}", "uid": uid}
     return {**names, "shared": bool(files.keys() - {names["file"]})}
-
-
-def ini_values(value: Any) -> Any:
-    """Quote the values in which Grafana would read # or ; as a comment, unless the user has."""
-    if isinstance(value, Mapping):
-        return {key: ini_values(item) for key, item in value.items()}
-    if (
-        isinstance(value, str)
-        and re.search("[#;]", value)
-        and not re.fullmatch(r'(?s)("""|`).*\1', value)
-    ):
-        return f'"""{value}"""'
-    return value

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._network.addresses import is_ip, local_address, peer_address, url
+from .prometheus import gossip
 
 Data = Mapping[str, Any]
 
@@ -43,13 +44,19 @@ def targets(
 
 
 def plan(
-    facts: Data, is_monitor: bool, packages: Data, archives: Sequence[Data], paths: Data
+    facts: Data,
+    is_monitor: bool,
+    packages: Data,
+    archives: Sequence[Data],
+    paths: Data,
+    inputs: Data | None = None,
 ) -> dict[str, Any]:
     """List the monitoring packages or archives to install on a host, and the units to run.
 
     `packages`: package names by OS family, then by "monitor" (monitoring hosts) or "host" (all
     hosts). An OS family that is not listed installs `archives` instead.
     `paths`: config, rules, stamps, versions.
+    `inputs`: those of `gossip`, whose result is returned under that name.
 
     Returns packages, archives, units (for the module `host`) and secrets_inside: whether
     Alertmanager is too old to read all of its secrets from files.
@@ -82,6 +89,7 @@ def plan(
         "packages": [name for part in parts for name in by_part.get(part, [])],
         "archives": [] if packaged else [one for one in archives if one["part"] in parts],
         "units": units,
+        "gossip": gossip(inputs) if inputs else [],
         "secrets_inside": packaged and _has_alertmanager_0_23(facts),
     }
 
@@ -98,15 +106,16 @@ def collector(inputs: Data) -> dict[str, Any]:
     That script's docstring describes the keys.
     `inputs`: is_server, is_balancer, is_monitor, tls, servers, addresses (by name), ca_file,
     server_name, health_path, healer_dir, ports (minio, balancer, prometheus, nginx_status),
-    listen (the listen addresses of minio and prometheus).
+    listen (the listen addresses of minio and prometheus), acme_file (or empty).
     """
     server, balancer, tls = inputs["is_server"], inputs["is_balancer"], inputs["tls"]
     ports, scheme = inputs["ports"], "https" if tls else "http"
     runs = {"minio": server, "balancer": balancer, "prometheus": inputs["is_monitor"]}
+    public = {"public": inputs["acme_file"]} if balancer and inputs.get("acme_file") else {}
     local = {name: local_address(inputs.get("listen", {}).get(name)) for name in runs}
     return {
         "served": {name: f"{local[name]}:{ports[name]}" for name in runs if runs[name] and tls},
-        "files": {"ca": inputs["ca_file"]} if tls else {},
+        "files": {"ca": inputs["ca_file"], **public} if tls else {},
         "upstreams": {
             node: url(inputs["addresses"][node], scheme, ports["minio"]) + "/minio/health/live"
             for node in (inputs["servers"] if balancer else [])

@@ -76,17 +76,26 @@ _ABSENCE = (
     "MinioBalancerUpstreamFailing",
     "MinioSplitView",
 )
+_DELAY = ("MinioReplicationLate", "MinioReplicationBacklog")
 # While the alert of a cause fires, its symptoms send no message if these labels are equal.
 INHIBITS = (
     ("MinioNodeDown", ("MinioTargetDown", "MinioCollectorStale"), ("node",)),
     ("MinioNodeDown", _ABSENCE, ()),
     ("MinioDriveOffline", ("MinioDriveErrors",), ("node", "drive")),
     ("MinioDriveOffline", ("MinioRedundancyReduced",), ()),
+    ("MinioDriveHealing", ("MinioRedundancyReduced",), ()),
+    ("MinioReplicationFailing", ("MinioReplicationBacklog",), ()),
     ("MinioWriteQuorumLost", ("MinioBalancerNotServing", *_OUTAGE), ()),
     ("MinioBalancerNotServing", _OUTAGE, ()),
     # Neither has a node: these are the other cluster-wide scrapes.
     ("MinioClusterMetricsMissing", ("MinioTargetDown",), ("node",)),
     ("MinioErrorRatio", ("MinioApiErrors",), ()),
+    ("MinioScannerStalled", ("MinioUsageStale",), ()),
+    ("MinioBackupFailed", ("MinioBackupTooOld",), ("node",)),
+    ("MinioTierUnreachable", ("MinioIlmBacklog",), ()),
+    ("MinioReplicationTargetOffline", ("Minio(Site)?ReplicationFailing", *_DELAY), ()),
+    ("MinioSiteReplicationFailing", _DELAY, ()),
+    ("MinioReplicationFailing", ("MinioReplicationLate",), ("bucket",)),
     ("MinioCapacityCritical", ("MinioCapacityHigh", "MinioFullSoon"), ()),
     ("MinioCertificateExpiryCritical", ("MinioCertificateExpiry",), ("node", "endpoint")),
 )
@@ -121,7 +130,31 @@ def join(address: str, port: int | str) -> str:
     return f"{bracketed(address)}:{port}"
 
 
-def config(inputs: Data) -> dict[str, Any]:
+def _scrape_file(inputs: Data) -> dict[str, Any]:
+    """Build a file for scrape_config_files, beside which token and CA are."""
+    ours = config(
+        {
+            **inputs,
+            "monitors": [],
+            "listen_address": "",
+            "extra_scrape_configs": [],
+            # A single load balancer could be down.
+            "cluster_hosts": inputs["servers"],
+            "ports": {**inputs["ports"], "cluster": inputs["ports"]["minio"]},
+            "ca_file": "ca.crt",
+            "token_file": "token",
+        }
+    )
+    for job in ours["scrape_configs"]:
+        for key in ("scrape_interval", "scrape_timeout"):
+            job.setdefault(key, ours["global"][key])
+        # Job names must be unique there, and rules and dashboards select by the label.
+        job["relabel_configs"] = [{"target_label": "job", "replacement": job["job_name"]}]
+        job["job_name"] = f"{inputs['cluster']}-{job['job_name']}"
+    return {"scrape_configs": ours["scrape_configs"]}
+
+
+def config(inputs: Data, external: bool = False) -> dict[str, Any]:
     """Build the content of prometheus.yml as a dict.
 
     `inputs`: cluster (name), pace, interval (s), servers, monitors (names), addresses (by name),
@@ -129,7 +162,10 @@ def config(inputs: Data) -> dict[str, Any]:
     alertmanager), tls, ca_file, server_name, token_file, web_tls, web_user, web_password_file,
     buckets (names), remote_write (passed on unchanged), rule_files, extra_scrape_configs,
     host (its own name), listen_address, external_urls (prometheus, alertmanager).
+    `external`: return only the scrape jobs, for a Prometheus that the user runs.
     """
+    if external:
+        return _scrape_file(inputs)
     cluster, ports = inputs["cluster"], inputs["ports"]
     interval = seconds(inputs["interval"], inputs["pace"], 2)
     minio: dict[str, Any] = {

@@ -50,8 +50,9 @@ def due(
                 for matchers in _matchers(cluster, nodes, whole)
             ]
         else:
+            # Joined Alertmanagers hold equal silences, one from each. All of them must end.
             silences = [
-                _silence(silence["matchers"], _stopped(silence), own, now, now + LINGER)
+                _silence(silence["matchers"], _stopped(silence), [silence], now, now + LINGER)
                 for silence in own
                 if set(nodes) & set(_stopped(silence))
             ]

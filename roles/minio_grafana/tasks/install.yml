@@ -45,7 +45,7 @@
     # The header line of grafana.ini. It must be constant: with a date in it, every run would restart Grafana.
     ansible_managed: "{{ __minio_managed }}"
     # Merge our grafana.ini settings into the defaults of the role grafana.grafana.grafana. Setting grafana_ini would otherwise replace those defaults.
-    grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings | oracle1.minio.grafana_values, recursive=true) }}"
+    grafana_ini: "{{ grafana_ini_default | combine(__minio_grafana_ini, minio_grafana_settings | oracle1.minio.quoted('grafana'), recursive=true) }}"
     # grafana.grafana.grafana needs an existing dashboard directory on the controller. Give it one without dashboards: provision.yml installs ours.
     grafana_dashboards_dir: "{{ role_path }}/tasks"
     # Default to false instead of "". The role grafana.grafana.grafana uses the grafana_rhsm_*

@@ -41,8 +41,11 @@ __minio_grafana_places:
 
 __minio_grafana_weak_passwords: [admin, admin123, administrator, grafana, grafana123, password, password123, changeme, secret]
 __minio_grafana_password_file: /etc/grafana/minio_admin_password
-__minio_grafana_names: >-
-  {{ __minio_grafana_clusters.stdout_lines | default([]) | oracle1.minio.grafana_source(minio_cluster_name, minio_grafana_prometheus_url) }}
+__minio_grafana_known:
+  found: "{{ __minio_grafana_clusters.stdout_lines | default([]) }}"
+  cluster: "{{ minio_cluster_name }}"
+  prometheus: "{{ minio_grafana_prometheus_url }}"
+__minio_grafana_names: "{{ (false | oracle1.minio.grafana_state({}, {}, false, __minio_grafana_known)).names }}"
 __minio_grafana_sources: "{{ minio_grafana_provisioning_dir }}/datasources/{{ __minio_grafana_names.file }}"
 __minio_grafana_provider: "{{ minio_grafana_provisioning_dir }}/dashboards/minio.yml"
 
@@ -74,7 +77,7 @@ __minio_grafana_is_standard: >-
   {{ minio_grafana_service == 'grafana-server' and not query('ansible.builtin.varnames', '^grafana_(?!apt_|yum_)')
   and not minio_grafana_settings | select('match', 'paths|auth|server') | list }}
 __minio_grafana_inputs: >-
-  {{ [__minio_grafana_ini, minio_grafana_settings | oracle1.minio.grafana_values, lookup('community.general.collection_version', 'grafana.grafana')]
+  {{ [__minio_grafana_ini, minio_grafana_settings | oracle1.minio.quoted('grafana'), lookup('community.general.collection_version', 'grafana.grafana')]
   | to_json | hash('sha256') }}
 # Prints one checksum of standard input, the change times of Grafana's configuration, and the permissions of its data directories.
 __minio_grafana_fingerprint: >-

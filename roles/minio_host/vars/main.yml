@@ -8,6 +8,7 @@ __minio_host_inputs:
   servers: "{{ __minio_servers }}"
   balancers: "{{ __minio_balancers }}"
   monitors: "{{ __minio_monitors }}"
+  has_exporters: "{{ __minio_has_exporters }}"
   watchdog: "{{ minio_watchdog_enabled | default(true) | bool }}"
   vpn: "{{ minio_vpn | bool }}"
   vip: "{{ minio_lb_address }}"
@@ -22,6 +23,7 @@ __minio_host_inputs:
     lb_status: "{{ __minio_lb_status_port }}"
     prometheus: "{{ minio_prometheus_port }}"
     alertmanager: "{{ minio_prometheus_alertmanager_port }}"
+    gossip: "{{ __minio_gossip_port }}"
     grafana: "{{ minio_grafana_port }}"
     vpn: "{{ minio_vpn_port }}"
 

@@ -44,7 +44,8 @@ __minio_preflight_unheard: >-
   {{ [] if not __minio_monitors
   else ['alerts are sent to nobody; set minio_prometheus_receivers (docs/monitoring.md)']
   if not hostvars[__minio_monitors[0]].minio_prometheus_receivers | default([])
-  else ['if ' ~ __minio_monitors[0] ~ ' fails, no alert is sent, because it is the only monitor; set minio_prometheus_heartbeat (docs/monitoring.md)']
+  else ['if ' ~ __minio_monitors[0] ~ ' fails, no alert is sent, because it is the only monitor; '
+  ~ 'add a host to minio_monitoring, or set minio_prometheus_heartbeat (docs/monitoring.md)']
   if __minio_monitors | length == 1 and not hostvars[__minio_monitors[0]].minio_prometheus_heartbeat | default('') else [] }}
 
 # Results of preflight's checks of the hosts, which compare each host's facts with the inventory.

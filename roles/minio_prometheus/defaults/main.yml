@@ -53,3 +53,6 @@ minio_prometheus_repeat_interval: 14400
 
 # Overrides for alert thresholds, for example {capacity_warning_percent: 70}. The role's README lists all thresholds.
 minio_prometheus_limits: {}
+
+# Directory on the controller that gets the files for your own Prometheus (docs/monitoring.md).
+minio_prometheus_export_dir: ""

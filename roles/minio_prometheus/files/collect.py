@@ -115,13 +115,16 @@ def in_file(path: str) -> bytes:
 def fetch(url: str, ca_file: str, name: str) -> str:
     """The first 4 KiB of the response to a GET. `name` is the expected certificate name; "" skips verification."""
     parts = urlsplit(url)
-    context = ssl.create_default_context(cafile=ca_file or None)
     try:
         with socket.create_connection(
             (parts.hostname or "", parts.port or 80), timeout=TIMEOUT
         ) as link:
             if parts.scheme == "https":
-                if not name:
+                # Loading the system's CAs is slow, so only a verified connection does that.
+                if name:
+                    context = ssl.create_default_context(cafile=ca_file or None)
+                else:
+                    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
                     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
                 link = context.wrap_socket(link, server_hostname=name or None)
             link.sendall(f"GET {parts.path} HTTP/1.0\r\nHost: {parts.netloc}\r\n\r\n".encode())
@@ -199,14 +202,18 @@ def nginx_counters(url: str) -> list[tuple[str, dict, float]]:
     ]
 
 
-def environment(unit: str) -> str:
-    """Checksum of the MinIO process's MINIO_* variables. Empty if MinIO is not running."""
-    pid = subprocess.run(
+def main_pid(unit: str) -> str:
+    return subprocess.run(
         ["/usr/bin/systemctl", "show", unit, "-p", "MainPID", "--value"],
         stdout=subprocess.PIPE,
         text=True,
         check=False,
     ).stdout.strip()
+
+
+def environment(unit: str) -> str:
+    """Checksum of the MinIO process's MINIO_* variables. Empty if MinIO is not running."""
+    pid = main_pid(unit)
     try:
         with open(f"/proc/{pid}/environ", encoding="utf-8", errors="replace") as file:
             lines = file.read().split("\0")

@@ -33,6 +33,10 @@ argument_specs:
         description: Maximum disk space for metrics. Empty means no limit.
         type: str
         default: 8GB
+      minio_prometheus_export_dir:
+        description: Directory on the controller. It gets a folder with the cluster's name, with scrape configuration, token and rules for your own Prometheus.
+        type: str
+        default: ""
       minio_prometheus_remote_write:
         description: Prometheus C(remote_write) entries, passed on unchanged. Keep secrets in files, and use options such as C(password_file).
         type: list

@@ -7,8 +7,8 @@
   when: not __minio_prometheus_is_packaged
 
 - name: Prepare the credentials for Prometheus and Alertmanager
-  ansible.builtin.include_tasks: monitor.yml
-  when: __minio_is_monitor
+  ansible.builtin.include_tasks: "{{ 'monitor' if __minio_is_monitor else 'export' }}.yml"
+  when: __minio_is_monitor or not __minio_monitors
 
 - name: Configure and start the monitoring services
   ansible.builtin.import_tasks: service.yml

@@ -27,3 +27,7 @@
     mode: "0640"
   # Skip this task in check mode on a new host, where the group and the directory of the token file do not exist yet.
   when: not (ansible_check_mode and __minio_prometheus_prepared is changed)
+
+- name: monitor | Write the files for another Prometheus
+  ansible.builtin.include_tasks: export.yml
+  when: minio_prometheus_export_dir | length > 0

@@ -75,6 +75,7 @@ __minio_prometheus_rules_file: "{{ __minio_prometheus_dir }}/oracle1_minio.rules
 __minio_prometheus_textfiles: /var/lib/prometheus/node-exporter
 __minio_prometheus_collector: "{{ __minio_prometheus_lib }}/collect.py"
 __minio_prometheus_collector_config: /etc/oracle1-minio-collect.json
+__minio_prometheus_export: "{{ minio_prometheus_export_dir | expanduser | realpath }}/{{ minio_cluster_name }}"
 __minio_prometheus_stamps: /run/oracle1-monitoring
 
 # The MinIO user that Prometheus scrapes as. It may only read metrics.
@@ -118,6 +119,7 @@ __minio_prometheus_inputs:
     node: "{{ minio_prometheus_node_port }}"
     prometheus: "{{ minio_prometheus_port }}"
     alertmanager: "{{ minio_prometheus_alertmanager_port }}"
+    gossip: "{{ __minio_gossip_port }}"
   tls: "{{ __minio_tls }}"
   ca_file: "{{ __minio_ca_file }}"
   server_name: "{{ minio_tls_shared_name }}"
@@ -170,6 +172,7 @@ __minio_prometheus_collector_inputs:
   addresses: "{{ __minio_prometheus_targets.addresses }}"
   ca_file: "{{ __minio_ca_file }}"
   server_name: "{{ minio_tls_shared_name }}"
+  acme_file: "{{ __minio_lb_acme_dir ~ '/public.crt' if minio_lb_acme_names else '' }}"
   health_path: "{{ minio_lb_health_path }}"
   healer_dir: "{{ __minio_healer_state_dir }}"
   ports:
@@ -201,7 +204,7 @@ __minio_prometheus_alertmanager_service:
     - --web.listen-address={{ minio_prometheus_listen_address }}:{{ minio_prometheus_alertmanager_port }}
     - --web.external-url={{ minio_prometheus_alertmanager_external_url }}
     - --storage.path=/var/lib/prometheus/alertmanager
-    - --cluster.listen-address=
+    - "{{ (ansible_facts | oracle1.minio.prometheus_plan(true, {}, [], __minio_prometheus_paths, __minio_prometheus_inputs)).gossip }}"
   writes: /var/lib/prometheus
 __minio_prometheus_exporter_service:
   name: prometheus-node-exporter

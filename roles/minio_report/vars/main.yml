@@ -6,10 +6,14 @@ __minio_report_probe_url: >-
 __minio_report_nodes: "{{ ansible_play_hosts_all | select('in', groups['minio_server']) | list }}"
 __minio_report_all_serve: >-
   {{ not __minio_down and __minio_report_nodes | map('extract', hostvars) | map(attribute='__minio_verify_probe.ok', default=false) is all }}
+# The first monitor, unless only another one has answered.
+__minio_report_monitor: >-
+  {{ (__minio_monitors | map('extract', hostvars) | selectattr('__minio_report_probe.ok', 'defined') | map(attribute='inventory_hostname')
+  + __minio_monitors) | first }}
 __minio_report_prometheus_url: >-
-  {{ '' if not __minio_monitors else (hostvars[__minio_monitors[0]] | oracle1.minio.peer_address if minio_api_proxy_command
-  else hostvars[__minio_monitors[0]] | oracle1.minio.entry_address) | oracle1.minio.url(__minio_scheme, minio_prometheus_port)
-  ~ (hostvars[__minio_monitors[0]].minio_prometheus_external_url | default('', true) | urlsplit('path')).rstrip('/') }}
+  {{ '' if not __minio_monitors else (hostvars[__minio_report_monitor] | oracle1.minio.peer_address if minio_api_proxy_command
+  else hostvars[__minio_report_monitor] | oracle1.minio.entry_address) | oracle1.minio.url(__minio_scheme, minio_prometheus_port)
+  ~ (hostvars[__minio_report_monitor].minio_prometheus_external_url | default('', true) | urlsplit('path')).rstrip('/') }}
 __minio_report_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$)') }}"
 __minio_report_parts: "{{ dict(__minio_report_names | zip(query('ansible.builtin.vars', *__minio_report_names))) }}"
 __minio_report_manifest_file: "{{ minio_configure_manifest_file | default('') }}"

@@ -6,7 +6,11 @@
 from __future__ import annotations
 
 import contextlib
+import signal
 import subprocess
+import time
+from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import yaml
@@ -14,6 +18,7 @@ import yaml
 from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
 from docs import dashboards
 from roles.minio_prometheus.files import collect
+from tests.support.drives import mounted
 from tests.support.load import repeating
 from tests.support.network import free_port
 from tests.support.nodes import Nodes, takes_writes
@@ -28,9 +33,11 @@ PUBLIC = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
 class Monitor(contextlib.ExitStack):
     """It belongs to the third host. Nodes answer in place of the load balancers."""
 
-    def __init__(self, nodes: Nodes, pace: float) -> None:
+    def __init__(self, nodes: Nodes, pace: float, **limits: float) -> None:
         super().__init__()
-        self.pace = pace
+        self.pace, self._limits = pace, limits
+        # Further settings of each node's collector. A node without an entry runs none.
+        self.collectors: dict[int, dict[str, Any]] = {node: {} for node in nodes.all}
         self.nodes, self.operators, self.heartbeat = nodes, Receiver(), Receiver()
         self.folder = nodes.directory / "monitor"
         self._addresses = {f"minio{n}:minio": nodes.address(n) for n in nodes.all} | {
@@ -42,7 +49,7 @@ class Monitor(contextlib.ExitStack):
             )
         }
         self.prometheus = dashboards.Prometheus(f"http://{self._addresses['minio3:prometheus']}")
-        self._processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
 
     def __enter__(self) -> Monitor:
         with contextlib.ExitStack() as on_error:
@@ -50,7 +57,7 @@ class Monitor(contextlib.ExitStack):
             self.folder.mkdir()
             self._configure()
             for node in self.nodes.all:
-                self._start_exporter(node)
+                self.start_exporter(node)
             self.enter_context(repeating(self._collect, self.nodes.all, 5))
             self._start(
                 "minio3:prometheus",
@@ -111,7 +118,7 @@ class Monitor(contextlib.ExitStack):
             "prometheus.yml": config,
             "alertmanager.yml": yaml.safe_dump(prometheus.alertmanager(inputs)["config"]),
             "rules.yml": rendered.text(
-                minio_prometheus_pace=self.pace, minio_prometheus_heartbeat="outside"
+                self._limits, minio_prometheus_pace=self.pace, minio_prometheus_heartbeat="outside"
             ),
         }
         for name, text in files.items():
@@ -124,16 +131,32 @@ class Monitor(contextlib.ExitStack):
                 cwd=self.folder,
                 stderr=log,
             )
-        self._processes[name] = self.enter_context(process)
+        self.processes[name] = self.enter_context(process)
         self.callback(process.kill)
 
-    def _start_exporter(self, node: int) -> None:
+    def start_exporter(self, node: int, var_log: Path | None = None) -> None:
+        """`var_log` is a file system that the host has at /var/log."""
         (self.folder / str(node)).mkdir(exist_ok=True)
         collectors = ("disable-defaults", "textfile", f"textfile.directory={node}")
-        binary = program("prometheus-node-exporter", "prometheus-node-exporter")
-        self._start(f"minio{node}:node", binary, *(f"--collector.{one}" for one in collectors))
+        command = [program("prometheus-node-exporter", "prometheus-node-exporter")]
+        command += [f"--collector.{one}" for one in collectors]
+        if var_log:
+            # It reads the mounts of process 1.
+            alone = ("unshare", "-mpf", "--mount-proc", "--kill-child", "sh", "-c")
+            command = [*alone, 'mount --bind "$0" /var/log && exec "$@"', var_log, *command]
+            command += [
+                "--collector.filesystem",
+                "--collector.filesystem.mount-points-exclude=^/($|[^v])",
+            ]
+        self._start(f"minio{node}:node", *command)
+
+    def stop_exporter(self, node: int) -> None:
+        self.processes[f"minio{node}:node"].kill()
+        self.processes[f"minio{node}:node"].wait()
 
     def _collect(self, node: int) -> None:
+        if (settings := self.collectors.get(node)) is None:
+            return
         serving = next(filter(takes_writes, map(self.nodes.url, self.nodes.all)), self.nodes.url(3))
         config = {
             **dict.fromkeys(("nginx", "ca_file", "server_name", "unit"), ""),
@@ -144,6 +167,7 @@ class Monitor(contextlib.ExitStack):
             },
             "health": f"{serving}/minio/health/cluster",
             "minio": f"{self.nodes.url(node)}/",
+            **settings,
         }
         collect.write(
             f"{self.folder}/{node}/oracle1_minio_host.prom",
@@ -153,12 +177,43 @@ class Monitor(contextlib.ExitStack):
     def power_off(self, *nodes: int) -> None:
         self.nodes.kill(*nodes)
         for node in nodes:
-            self._processes[f"minio{node}:node"].kill()
+            self.stop_exporter(node)
 
     def power_on(self, *nodes: int) -> None:
         for node in nodes:
-            self._start_exporter(node)
+            self.start_exporter(node)
         self.nodes.start(*nodes)
+
+    def restart(self, *nodes: int) -> None:
+        """Prometheus is paused meanwhile, because the restart takes its real time."""
+        self.processes["minio3:prometheus"].send_signal(signal.SIGSTOP)
+        self.nodes.kill(*nodes)
+        self.nodes.start(*nodes)
+        for node in self.nodes.all:
+            self._collect(node)
+        self.processes["minio3:prometheus"].send_signal(signal.SIGCONT)
 
     def messages(self, status: str = "firing") -> list[dict[str, Any]]:
         return [message for message in self.operators.events if message["status"] == status]
+
+    def fired(self) -> set[str]:
+        """Return the alerts that have fired, with or without a message."""
+        found = self.prometheus.query('last_over_time(ALERTS{alertstate="firing"}[1h])')
+        return {series["metric"]["alertname"] for series in found}
+
+
+@contextlib.contextmanager
+def monitored(folder: Path, pace: float = 0.2, **limits: float) -> Iterator[Monitor]:
+    """Run three nodes, a monitor and a client. The third drive has half the size."""
+
+    def write(node: int) -> None:
+        nodes.request(node, "PUT", f"/probe/{time.time()}", body=b"x", timeout=5)
+
+    nodes = Nodes(folder, environment=PUBLIC | {"MINIO_SCANNER_CYCLE": "20s"})
+    with contextlib.ExitStack() as stack:
+        for node, size in zip(nodes.all, ("1G", "1G", "500M")):
+            stack.enter_context(
+                mounted(nodes.drive(node), "-t", "tmpfs", f"-osize={size}", "tmpfs")
+            )
+        with nodes, Monitor(nodes, pace, **limits) as started, repeating(write, [3], 3):
+            yield started

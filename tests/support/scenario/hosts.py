@@ -37,10 +37,9 @@ else:
     INVENTORY = json.loads(INVENTORIES[1].read_text())["all"]
     LAB = INVENTORY["hosts"]
     GROUPS = {name: list(group["hosts"]) for name, group in INVENTORY["children"].items()}
-# The host names of the first load balancer and of the monitoring host. Either can also be a MinIO node.
-BALANCER, MONITOR = (
-    next(iter(GROUPS.get(name, [])), "") for name in ("minio_lb", "minio_monitoring")
-)
+MONITORS = GROUPS.get("minio_monitoring", [])
+# The host names of the first load balancer and of the last monitor. Either can also be a MinIO node.
+BALANCER, MONITOR = next(iter(GROUPS.get("minio_lb", [])), ""), max(MONITORS, default="")
 # Multiplier for the tests' timeouts. It is above 1 on slow, emulated hosts.
 PATIENCE = PLAN.get("patience", 1)
 NODES = GROUPS.get("minio_server", [])

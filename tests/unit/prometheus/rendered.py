@@ -16,7 +16,7 @@ ROLE = Path(__file__).resolve().parents[3] / "roles" / "minio_prometheus"
 TEMPLATE = ROLE / "templates" / "rules.yml.j2"
 
 
-def text(**more: Any) -> str:
+def text(thresholds: dict[str, float] | None = None, **more: Any) -> str:
     """Render the Prometheus rules file. `more` overrides the role's default variables."""
     header, _, body = TEMPLATE.read_text(encoding="utf-8").partition("\n")
     options = {
@@ -34,7 +34,10 @@ def text(**more: Any) -> str:
         yaml.safe_load((ROLE / name / "main.yml").read_text(encoding="utf-8"))
         for name in ("defaults", "vars")
     )
-    limits = {"__minio_prometheus_limits": internal["__minio_prometheus_usual_limits"]}
+    limits = {
+        "__minio_prometheus_limits": internal["__minio_prometheus_usual_limits"]
+        | (thresholds or {})
+    }
     defaults["minio_prometheus_runbook_url"] = "https://git.example.com/docs/alerts.md"
     return environment.from_string(body).render(
         {**defaults, **limits, "__minio_managed": "managed", **more}

@@ -275,7 +275,7 @@ CASES: dict[str, Case] = {
             "minio_node_replication_link_online"
             + c("minio-node", node="minio1", endpoint="other:9000"): (1, 0)
         },
-        labels={"cluster": "one", "node": "minio1", "endpoint": "other:9000"},
+        labels={"cluster": "one", "endpoint": "other:9000"},
     ),
     "MinioIlmBacklog": Case(
         {"minio_node_ilm_expiry_pending_tasks" + c("minio-cluster", server="s"): (9000, 10001)},

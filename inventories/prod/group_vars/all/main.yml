@@ -78,7 +78,7 @@ minio_server_settings: {}
 #     email: {to: ops@example.com, from: minio@example.com, smarthost: "mail.example.com:587", username: minio, password: "{{ vault_smtp_password }}"}
 #   - name: outside
 #     webhook: {url: "https://heartbeat.example.com/minio"}
-# This receiver gets a message each minute, so that its service notices the loss of the monitoring host.
+# This receiver gets a message each minute, so that its service notices the loss of the whole site.
 # minio_prometheus_heartbeat: outside
 
 # Grafana is installed from its upstream package repository. Set this to false to skip Grafana if that repository is unreachable.
