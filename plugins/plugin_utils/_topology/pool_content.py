@@ -27,6 +27,8 @@ def _by_share(
 
     A host in several pools has the `results` of a loop over them. A source is a host or a pool.
     """
+    if silent := [host for host in sources if isinstance(host, str) and host not in contents]:
+        raise ValueError(f"the drives of {', '.join(silent)} were not listed")
     found, leaving = {}, []
     for host, content in contents.items():
         for number, result in enumerate(content.get("results", [{"content": content}])):

@@ -6,7 +6,7 @@
     minio_lb_acme.py DIRECTORY STAMP
 
 DIRECTORY has order.json, with the keys url, email and names. nginx touches STAMP when it loads.
-certbot replaces key and certificate one after the other. So nginx reads a checked copy of both in
+certbot replaces key and certificate in two steps. So nginx reads a checked copy of both in
 one file, and can start wherever a renewal was interrupted.
 """
 

@@ -390,3 +390,8 @@ def test_host_in_two_pools_is_judged_by_pool() -> None:
     assert pool_content.left(hosts, [{"drives": ["/new"]}])["left"]
     with pytest.raises(ValueError, match="no node has listed"):
         pool_content.left(hosts, [{"drives": ["/other"]}])
+
+
+def test_host_without_a_listing_does_not_count_as_empty() -> None:
+    with pytest.raises(ValueError, match="drives of minio4 were not listed"):
+        pool_content.left({"minio1": {"results": []}}, ["minio1", "minio4"])
