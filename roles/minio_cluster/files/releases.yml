@@ -971,3 +971,13 @@ integrity_faults:
     title: A forced delete removes old versions without the permission for that
     fixed_in: []
     covered_by: []
+  - id: DATA-85
+    severity: high
+    title: Listings omit objects while a decommission or rebalance moves them
+    fixed_in: []
+    covered_by: []
+  - id: DATA-86
+    severity: high
+    title: Uploads fail during a decommission, or stay in the emptied pool
+    fixed_in: []
+    covered_by: []

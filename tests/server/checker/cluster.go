@@ -7,7 +7,6 @@ package main
 import (
 	"crypto/tls"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -60,6 +59,7 @@ type cluster struct {
 	history      *History
 	receiver     receiver
 	directory    string
+	pools        [][]string
 	arguments    []string
 	environment  []string
 	degraded     bool // redundancy was not restored, so more faults would prove nothing
@@ -111,10 +111,7 @@ func newCluster(o options, directory string, history *History) *cluster {
 	if len(pools) == 1 {
 		c.arguments = append(c.arguments, pools[0]...)
 	} else {
-		path := filepath.Join(directory, "config.yml")
-		content, _ := json.Marshal(map[string]any{"version": "v1", "pools": pools})
-		must(os.WriteFile(path, content, 0o600))
-		c.arguments = append(c.arguments, "--config", path)
+		c.arguments = append(c.arguments, "--config", c.configure(pools))
 	}
 	c.environment = []string{
 		"HOME=" + directory,

@@ -36,12 +36,13 @@ var faultsByName = map[string]func(*nemesis){
 	"rollback":       (*nemesis).rollback,
 	"rollback-most":  (*nemesis).rollbackMost,
 	"clock-skew":     (*nemesis).clockSkew,
+	"rebalance":      (*nemesis).rebalance,
 	"update":         (*nemesis).update,
 }
 
 func defaultFaults() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(faultsByName)), func(name string) bool {
-		return name == "none" || name == "update" || name == "second-failure" || name == "clock-skew" && runtime.GOARCH != "amd64"
+		return slices.Contains([]string{"none", "update", "second-failure", "rebalance"}, name) || name == "clock-skew" && runtime.GOARCH != "amd64"
 	})
 }
 

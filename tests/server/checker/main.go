@@ -14,6 +14,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -23,6 +24,7 @@ type options struct {
 	layout            layout
 	tls, encrypt      bool
 	inline, keep      bool
+	shrink            bool
 	seed              uint64
 	duration          time.Duration
 	clients           int
@@ -40,10 +42,11 @@ func parseOptions() options {
 	flag.BoolVar(&o.encrypt, "encrypt", false, "encrypt all objects at rest")
 	flag.BoolVar(&o.inline, "inline", true, "let patched builds store small objects inside their metadata")
 	flag.BoolVar(&o.keep, "keep", false, "keep logs, history and drives also without a violation")
+	flag.BoolVar(&o.shrink, "decommission", false, "after the faults, empty the first pool under load and remove it")
 	flag.Uint64Var(&o.seed, "seed", rand.Uint64N(1_000_000), "selects faults and operations (default: random)")
 	flag.DurationVar(&o.duration, "duration", 2*time.Minute, "of the load; it lasts until each fault was injected once")
 	flag.IntVar(&o.clients, "clients", 6, "concurrent clients")
-	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, second-failure")
+	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, second-failure, rebalance")
 	flag.StringVar(&o.directory, "dir", os.TempDir(), "where the run's directory is created")
 	flag.Parse()
 
@@ -59,6 +62,9 @@ func parseOptions() options {
 		if faultsByName[name] == nil || name == "update" && o.oldBinary == "" {
 			abort("unknown fault %q, or it needs -old", name)
 		}
+	}
+	if (o.shrink || slices.Contains(o.faults, "rebalance")) && *layoutName != "2pools" {
+		abort("a decommission or rebalance needs -layout=2pools")
 	}
 	if o.binary == "" {
 		abort("name the server with -binary or MINIO_BINARY")
@@ -86,6 +92,9 @@ func main() {
 	nemesis := newNemesis(o, cluster, load, history)
 	nemesis.run()
 	cluster.awaitEvents()
+	if o.shrink {
+		nemesis.removePool()
+	}
 	nemesis.readWithEachNodeDown()
 	eachDisk(cluster.nodes, drive.unmount)
 	cluster.checkLogs()

@@ -72,6 +72,9 @@ func (m *nemesis) run() {
 		m.pause(0, 2)
 	}
 	endAll(m.cleanup)
+	if m.shrink {
+		m.decommission(slices.Contains(m.faults, "kill"))
+	}
 	m.load.stop()
 }
 

@@ -20,6 +20,7 @@ VIOLATIONS = 1
 SHORT_FAULTS = "disconnect,freeze,full-drives,lost-host,outages,partition,power-loss,power-loss-all,single-outage"
 # One fault of each kind. A round of all faults takes more than three minutes.
 LAYOUT_FAULTS = "disconnect,kill-in-repair,lost-host,outages,partition,power-loss-all"
+MOVES = ("-layout=2pools", "-decommission", "-duration=40s", "-seed=1")
 LAYOUTS = [
     "-layout=3x1",
     "-layout=3x1 -tls -encrypt -inline=false",
@@ -53,6 +54,22 @@ def test_each_cluster_layout_loses_no_write_in_one_round_of_faults(
     check, server: str, options: str
 ) -> None:
     check(server, f"-faults={LAYOUT_FAULTS}", "-duration=0", "-seed=1", *options.split())
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("options", ["-faults=rebalance", "-faults=kill -tls -encrypt"])
+def test_clients_keep_writing_while_objects_move_between_pools(
+    check, server: str, options: str
+) -> None:
+    output = check(server, *MOVES, *options.split())
+    assert "the decommission has moved" in output
+
+
+@pytest.mark.nightly
+@pytest.mark.extended
+def test_checker_detects_the_faults_of_moves_in_patch_set_1_3_0(check, tmp_path: Path) -> None:
+    options = (*MOVES, "-faults=rebalance", f"-dir={tmp_path}")
+    assert "wrong or stale answer (object)" in check(built("1.3.0"), *options, status=VIOLATIONS)
 
 
 @pytest.mark.nightly

@@ -69,6 +69,20 @@ def test_random_requests_and_background_work_leave_the_versions_of_the_model(
 
 
 @pytest.mark.nightly
+@pytest.mark.parametrize("seed", [1, pytest.param(SEED, marks=EXTENDED)])
+def test_requests_during_a_decommission_leave_the_versions_of_the_model(
+    directory: Path, seed: int
+) -> None:
+    with Nodes(directory, pools=2, environment=ENVIRONMENT) as nodes, with_tier(nodes) as driver:
+        run = Run(driver, seed)
+        # The model expects a transition at once, and MinIO starts none in that pool.
+        run.tiered_share = 0
+        run.play(rules.REQUESTS, [rules.decommission_under_writes], between=15)
+    print(run.done)
+    assert run.done["write during a move"] > 3
+
+
+@pytest.mark.nightly
 @pytest.mark.extended
 @pytest.mark.parametrize("pools", [1, 2])
 def test_replica_has_the_versions_of_the_model_after_its_outages(

@@ -176,3 +176,14 @@ def test_node_with_an_old_inline_copy_serves_the_current_one(nodes: Nodes, versi
         must(nodes.delete(1, f"{bucket}/deleted"))
     assert nodes.get(3, f"{bucket}/overwritten").body == b"new"
     assert nodes.get(3, f"{bucket}/deleted").status == 404
+
+
+@pytest.mark.nightly
+@fixed_by("fewer-copies", fails_on="1.3.0", own=True)
+def test_large_object_travels_in_large_writes(nodes: Nodes) -> None:
+    path, body = f"{nodes.bucket()}/large", bytes(range(256)) * (1 << 18)
+    before = nodes.work()
+    must(nodes.put(1, path, body))
+    assert nodes.get(2, path).body == body
+    used = nodes.work() - before
+    assert used["written_bytes"] / used["writes"] > 100_000, used

@@ -34,5 +34,6 @@ func (s *xlStorage) backUpMetadata(ctx context.Context, volume, backup, current 
 // commitDirectory commits a new inline object by renaming its temporary directory, which holds only
 // xl.meta. That saves creating one directory and removing another. It fails if the object's directory exists.
 func commitDirectory(temporaryMeta, objectMeta, skipParent string) bool {
-	return renameAll(path.Dir(temporaryMeta), path.Dir(objectMeta), skipParent) == nil
+	from, to := path.Dir(temporaryMeta), path.Dir(objectMeta)
+	return Rename(from, to) == nil || renameAll(from, to, skipParent) == nil
 }

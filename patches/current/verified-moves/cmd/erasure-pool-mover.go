@@ -53,6 +53,7 @@ func (other storedVersion) replaces(source storedVersion) bool {
 type movingVersion struct {
 	storedVersion
 	replacement *storedVersion
+	stale       []storedVersion // Earlier copies that lack a client's change, and that the source hides.
 }
 
 func (v storedVersion) hasLocalData() bool { return !v.Deleted && !v.IsRemote() }
@@ -71,6 +72,8 @@ func pairCopies(copies []storedVersion, source *erasureObjects, leaving func(poo
 		for _, other := range elsewhere[version.VersionID] {
 			if other.replaces(version.storedVersion) && (other.ModTime.After(version.ModTime) || !leaving(other.set.poolIndex)) {
 				versions[i].replacement = &other
+			} else if other.ModTime.Equal(version.ModTime) && other.set.poolIndex > source.poolIndex && other.protection() != version.protection() {
+				versions[i].stale = append(versions[i].stale, other)
 			}
 		}
 	}
@@ -107,6 +110,17 @@ func (m *keyMove) locked(ctx context.Context, work func(context.Context) error) 
 
 // run moves the key, and returns the versions that have left the source.
 func (m *keyMove) run(ctx context.Context) (versions []movingVersion, err error) {
+	// A second move of this key could write over a copy that a client has changed.
+	turn := m.z.NewNSLock(minioMetaBucket, pathJoin("moves", m.bucket, m.object))
+	held, err := turn.GetLock(ctx, globalOperationTimeout)
+	if err != nil {
+		return nil, fmt.Errorf("cannot move %s/%s: %w: %w", m.bucket, decodeDirObject(m.object), errMoveOutdated, err)
+	}
+	defer turn.Unlock(held)
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	defer context.AfterFunc(held.Context(), stop)()
+
 	m.intact = make(map[string]bool)
 	versions, _ = m.read(ctx) // A concurrent write can fail this read. finish repeats it under the lock.
 	for range moveAttempts {
@@ -202,6 +216,10 @@ func (m *keyMove) checkUnchanged(ctx context.Context, id string, opened ObjectIn
 		if fi.ModTime.After(opened.ModTime) || set == m.source && (err != nil || !sameVersionState(opened, fi.ToObjectInfo(m.bucket, m.object, false))) {
 			return errMoveOutdated
 		}
+		// Clients change the copy in the first pool, so the source must not replace its tags and locks.
+		if set.poolIndex < m.source.poolIndex && fi.ModTime.Equal(opened.ModTime) && fi.protection() != (FileInfo{Metadata: metadataToMove(opened)}).protection() {
+			return errMoveOutdated
+		}
 	}
 	return nil
 }
@@ -238,7 +256,7 @@ func (m *keyMove) finish(ctx context.Context) ([]movingVersion, error) {
 		case !m.verified(version):
 			return versions, errMoveOutdated
 		case version.TransitionedObjName == "" || version.TransitionedObjName == version.replacement.TransitionedObjName:
-			moved = append(moved, version.storedVersion)
+			moved = append(append(moved, version.storedVersion), version.stale...)
 		default: // The replacement does not use the tier's object.
 			released, m.freed = append(released, version.storedVersion), true
 		}
@@ -325,13 +343,17 @@ func (m *keyMove) dropFreeVersions(ctx context.Context) error {
 	})
 }
 
+func (z *erasureServerPools) decommissionMove(source *erasureObjects, bucket, key string) *keyMove {
+	trace := func(id string) func(int64, error) {
+		return globalDecommissionMetrics.log(decomMetricDecommissionObject, source.poolIndex, bucket, key, id)
+	}
+	return &keyMove{z: z, source: source, bucket: bucket, object: encodeDirObject(key), upload: z.decommissionObject, trace: trace}
+}
+
 // decommissionKey moves a key out of a pool, and counts the result in the pool's status.
 func (z *erasureServerPools) decommissionKey(ctx context.Context, source *erasureObjects, bucket, key string) {
 	pool := source.poolIndex
-	move := keyMove{z: z, source: source, bucket: bucket, object: encodeDirObject(key), upload: z.decommissionObject}
-	move.trace = func(id string) func(int64, error) {
-		return globalDecommissionMetrics.log(decomMetricDecommissionObject, pool, bucket, key, id)
-	}
+	move := z.decommissionMove(source, bucket, key)
 	moved, err := move.run(ctx)
 	if err == nil && move.freed {
 		err = move.dropFreeVersions(ctx)
@@ -346,7 +368,7 @@ func (z *erasureServerPools) decommissionKey(ctx context.Context, source *erasur
 		z.poolMeta.CountItem(pool, version.Size, false)
 	}
 	cache := bucket == minioMetaBucket && (strings.Contains(key, dataUsageCacheName) || strings.Contains(key, "/"+metacachePrefix+"/"))
-	if err != nil && !cache {
+	if err != nil && !cache && !leftToSweep(err) {
 		z.poolMeta.CountItem(pool, 0, true)
 	}
 }

@@ -12,7 +12,7 @@ import json
 import re
 import shutil
 import zlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta, timezone
 from typing import Any, NamedTuple
 
@@ -255,8 +255,9 @@ class Driver:
         for folder in self.nodes.directory.glob(f"pool{pool}-node{node}-drive*{bucket}/*"):
             shutil.rmtree(folder, ignore_errors=True)
 
-    def decommission(self) -> None:
-        """Decommission the first pool, and wait for the end."""
+    @contextlib.contextmanager
+    def decommission(self) -> Iterator[Callable[[], bool]]:
+        """Decommission the first pool. Yield a test for its end, and then wait for the end."""
         pool = self._admin("GET", "pools/list")[0]["cmdline"]
         self._admin("POST", "pools/decommission", pool=pool)
 
@@ -264,7 +265,11 @@ class Driver:
             response = must(self.nodes.get(1, f"{ADMIN}/pools/status", pool=pool))
             return json.loads(response.body)["decommissionInfo"]
 
-        until("the decommission", lambda: any(map(status().get, ("complete", "failed"))), 600)
+        def ended() -> bool:
+            return any(map(status().get, ("complete", "failed")))
+
+        yield ended
+        until("the decommission", ended, 600)
         assert status()["complete"], f"the decommission failed: {status()}"
 
 

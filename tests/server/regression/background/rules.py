@@ -9,6 +9,7 @@ import functools
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
+from tests.support.s3 import must
 from tests.support.waiting import eventually
 
 from .driver import PART_SIZE, crc32
@@ -66,7 +67,7 @@ def _toggle_tag(run: Run, bucket: Bucket, version: Version, name: str) -> None:
 
 def put(run: Run, bucket: Bucket) -> None:
     body = run.random.randbytes(run.random.choice(SIZES) // 4) * 4
-    content = _content(run, bucket, body, run.random.random() < 0.2)
+    content = _content(run, bucket, body, run.random.random() < run.tiered_share)
     content = replace(content, checksum=crc32(body) if run.random.random() < 0.7 else "")
     _write(bucket, run.random.choice(run.keys), content, run.driver.put)
 
@@ -228,8 +229,30 @@ def decommission(run: Run) -> None:
         for version in bucket.versions:
             run.done["decommission"] += run.driver.stored(f"{bucket.path}/{version.key}", pool=1)
     expire(run)
-    run.driver.decommission()
+    with run.driver.decommission():
+        pass
     for bucket in run.buckets:
+        run.driver.wipe(bucket.path, pool=1)
+
+
+def decommission_under_writes(run: Run) -> None:
+    """Send requests while the versions wait for their move, while they move, and afterwards."""
+    nodes, waiting = run.driver.nodes, "/a-first-bucket"
+    must(nodes.put(1, waiting, b""))
+    keys = (f"{waiting}/{number}" for number in range(40))
+    key = next(key for key in keys if must(nodes.put(1, key, b"x")) and run.driver.stored(key, 1))
+    with nodes.hold_lock(key) as lock, run.driver.decommission() as ended:
+        for bucket in run.buckets:
+            run.send(REQUESTS, bucket, 8)
+        run.compare("the requests before the move")
+        assert not ended()
+        lock.close()
+        while not ended():
+            moving = (b for b in run.buckets if run.driver.stored(f"{b.path}/**", pool=1))
+            run.send(REQUESTS, next(moving, run.switching), 1)
+            run.done["write during a move"] += 1
+    for bucket in run.buckets:
+        run.send(REQUESTS, bucket, 3)
         run.driver.wipe(bucket.path, pool=1)
 
 

@@ -32,6 +32,7 @@ class Run:
     def __init__(self, driver: Driver, seed: int) -> None:
         self.driver, self.random = driver, random.Random(seed)
         self.done: Counter[str] = Counter()
+        self.tiered_share = 0.2
         # A key below another key, a compressed one, and one whose last delete marker expires.
         self.keys: tuple[str, ...] = ("a", "a/b", "log.txt", f"{SCRATCH}c")
         self.buckets = [
@@ -43,6 +44,14 @@ class Run:
         self.switching = Bucket(driver.bucket(), encryption=self.random.choice(("", "aws:kms")))
         self.buckets.append(self.switching)
 
+    def send(
+        self, requests: Sequence[Callable[[Run, Bucket], None]], bucket: Bucket, count: int
+    ) -> None:
+        for request in self.random.choices(requests, k=count):
+            print(request.__name__, bucket.path)
+            request(self, bucket)
+            self.settle(request.__name__, bucket)
+
     def play(
         self,
         requests: Sequence[Callable[[Run, Bucket], None]],
@@ -52,10 +61,7 @@ class Run:
         """Before each piece of background work, send `between` random requests to each bucket."""
         for job in work:
             for bucket in self.buckets:
-                for request in self.random.choices(requests, k=between):
-                    print(request.__name__, bucket.path)
-                    request(self, bucket)
-                    self.settle(request.__name__, bucket)
+                self.send(requests, bucket, between)
             print(job.__name__.upper(), time.strftime("%X"))
             job(self)
             self.settle(job.__name__, *self.buckets)
