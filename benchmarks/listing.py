@@ -50,17 +50,17 @@ def filled(nodes: Nodes, keys: list[str]) -> str:
     return bucket
 
 
-def cpu_seconds(nodes: Nodes) -> float:
-    threads = (
-        thread
-        for process in nodes.processes.values()
-        for thread in Path(f"/proc/{process.pid}/task").glob("*/schedstat")
-    )
-    return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
+def pids(nodes: Nodes) -> list[int]:
+    return [process.pid for process in nodes.processes.values()]
+
+
+def cpu_seconds(servers: list[int]) -> float:
+    """Read the CPU clocks of these processes. Linux derives a clock's ID from the PID."""
+    return sum(time.clock_gettime(~pid << 3 | 2) for pid in servers)
 
 
 def cost(nodes: Nodes, bucket: str, delimiter: str, expected: int) -> float:
-    before, query, found = cpu_seconds(nodes), {"delimiter": delimiter}, 0
+    before, query, found = cpu_seconds(pids(nodes)), {"delimiter": delimiter}, 0
     while True:
         page = must(nodes.list(1, bucket, **query))
         found += int(page.one("KeyCount"))
@@ -71,7 +71,7 @@ def cost(nodes: Nodes, bucket: str, delimiter: str, expected: int) -> float:
         sys.exit(f"listed {found} of {expected} keys")
     # Wait, so that the measured CPU time includes the listing cache, which the servers write in the background.
     time.sleep(0.2)
-    return cpu_seconds(nodes) - before
+    return cpu_seconds(pids(nodes)) - before
 
 
 def main() -> None:

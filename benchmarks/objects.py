@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare requests per second with another MinIO binary, as a Markdown table.
+"""Compare requests per second with other S3 servers, as a Markdown table.
 
-    PYTHONPATH=collections .venv/bin/python -m benchmarks.objects OTHER_BINARY
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.objects BINARY..
 
-Two three-node clusters run on loopback: our default build, and the other binary with its defaults. Nine clients
-load them in turns, so that noise affects both equally. Each figure is a median, and the ratio also has its
-interquartile range. CPU is the time of all three servers per request.
+A binary is `weed` (SeaweedFS), `garage`, or a MinIO. Each runs as three nodes on loopback, beside our default
+build. Nine clients load the clusters in turns, so that noise affects all equally. Each figure is a median, and a
+ratio also has its interquartile range. CPU is the time of all three servers per request.
 
-conda-forge's package minio-server has a published build. tests/binaries.py builds ours, and MINIO_BINARY
+conda-forge has the packages minio-server, seaweedfs and garage. tests/binaries.py builds ours, and MINIO_BINARY
 overrides it. TMPDIR selects the file system. Needs Go.
 """
 
@@ -19,6 +19,7 @@ import argparse
 import contextlib
 import json
 import os
+import random
 import statistics
 import subprocess
 import sys
@@ -29,10 +30,8 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-from minio import Minio
-
-from benchmarks.listing import cpu_seconds
-from tests.support.endpoint import ROOT_USER
+from benchmarks import stores
+from benchmarks.listing import cpu_seconds, pids
 from tests.support.nodes import Nodes
 from tests.support.s3 import Response, must
 
@@ -42,35 +41,18 @@ WORKERS, BULK = 9, 500
 SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
 # Benchmark case -> (HTTP method, whether each request uses a new object key).
 REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
-# Environment of both benchmarked clusters. None unsets a variable, so that MinIO's default applies: small objects are stored inside their metadata
-# file. MinIO's background scanner is off, because it would run at different times in each cluster.
-DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
-
-
-def prepare(nodes: Nodes) -> None:
-    """Create the bucket and allow anonymous PUTs. The benchmark of new keys needs them, because a presigned URL is valid for only one key."""
-    grant = {"Effect": "Allow", "Principal": "*", "Action": "s3:PutObject"}
-    policy = {"Version": "2012-10-17", "Statement": [{**grant, "Resource": "arn:aws:s3:::bench/*"}]}
-    must(nodes.put(1, "/bench", b""))
-    must(nodes.set(1, "/bench", "policy", json.dumps(policy).encode()))
+# Requests per second, and CPU milliseconds per request.
+Figures = tuple[float, float]
 
 
 def load(
-    program: Path, nodes: Nodes, method: str, fresh: bool, size: int, seconds: float
-) -> tuple[float, float]:
-    """Run the load generator. Return the requests per second and the CPU milliseconds per request."""
-    keys = dict(zip(("access_key", "secret_key"), ROOT_USER))
-    addresses = [nodes.address(node) for node in nodes.all]
-    urls = [
-        Minio(
-            endpoint=addresses[worker % len(addresses)], secure=False, region="us-east-1", **keys
-        ).get_presigned_url(method, "bench", f"{size}/{worker}")
-        for worker in range(WORKERS)
-    ]
+    program: Path, store: stores.Store, method: str, fresh: bool, size: int, seconds: float
+) -> Figures:
+    """Run the load generator."""
     options = {
-        "targets": ",".join(f"http://{address}" for address in addresses),
+        "targets": ",".join(f"http://{address}" for address in store.addresses),
         "prefix": f"bench/{size}/",
-        "queries": "\n".join(f"?{url.partition('?')[2]}" for url in urls),
+        "account": ":".join(store.account),
         "method": method,
         "fresh": fresh,
         "size": size,
@@ -80,24 +62,30 @@ def load(
     # Upload the test objects before each measurement. The previous measurement aborted its last requests, and on an unpatched MinIO server an aborted
     # overwrite can destroy the object.
     for worker in range(0 if fresh else WORKERS):
-        must(nodes.put(1, f"/bench/{size}/{worker}", bytes(size)))
+        store.put(worker, f"{size}/{worker}", size)
     os.sync()
-    before = cpu_seconds(nodes)
+    before = cpu_seconds(store.pids)
     command = [str(program), *(f"-{name}={value}" for name, value in options.items())]
     seen = json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
     if seen["errors"] or not seen["requests"]:
-        sys.exit(f"{method} of {size} bytes failed on {nodes.executable}: {seen}")
-    used = cpu_seconds(nodes) - before
+        sys.exit(f"{method} of {size} bytes failed on {store.name}: {seen}")
+    used = cpu_seconds(store.pids) - before
+    # Some servers go on working after their responses, which must not slow the next cluster.
+    for _wait in range(50):
+        time.sleep(0.1)
+        earlier, used = used, cpu_seconds(store.pids) - before
+        if used - earlier < 0.01:
+            break
     return seen["requests"] / seen["seconds"], 1000 * used / seen["requests"]
 
 
-def repeat(nodes: Nodes, request: Callable[[], Response], count: int) -> tuple[float, float]:
+def repeat(nodes: Nodes, request: Callable[[], Response], count: int) -> Figures:
     """Send a request from one client. Return the same figures as `load`."""
     os.sync()
-    start, before = time.monotonic(), cpu_seconds(nodes)
+    start, before = time.monotonic(), cpu_seconds(pids(nodes))
     for _number in range(count):
         must(request())
-    return count / (time.monotonic() - start), 1000 * (cpu_seconds(nodes) - before) / count
+    return count / (time.monotonic() - start), 1000 * (cpu_seconds(pids(nodes)) - before) / count
 
 
 def with_keys(nodes: Nodes, count: int, versioned: bool = False) -> str:
@@ -107,14 +95,14 @@ def with_keys(nodes: Nodes, count: int, versioned: bool = False) -> str:
     return bucket
 
 
-def bulk_delete(nodes: Nodes, versioned: bool) -> tuple[float, float]:
+def bulk_delete(nodes: Nodes, versioned: bool) -> Figures:
     bucket = with_keys(nodes, BULK, versioned)
     body = "".join(f"<Object><Key>{key}</Key></Object>" for key in range(BULK))
     delete = partial(nodes.request, 1, "POST", bucket, {"delete": ""})
     return repeat(nodes, partial(delete, body=f"<Delete>{body}</Delete>".encode()), 1)
 
 
-def bulk_cases(nodes: Nodes) -> dict[str, Callable[[], tuple[float, float]]]:
+def bulk_cases(nodes: Nodes) -> dict[str, Callable[[], Figures]]:
     """Return the measurements of requests that cover many keys."""
     bucket, other = with_keys(nodes, BULK), nodes.bucket()
     for path in (f"{bucket}/blob", *(f"{other}/{key}" for key in range(BULK))):
@@ -128,57 +116,76 @@ def bulk_cases(nodes: Nodes) -> dict[str, Callable[[], tuple[float, float]]]:
     }
 
 
-def row(name: str, ours: list[tuple[float, float]], other: list[tuple[float, float]]) -> str:
-    low, middle, high = statistics.quantiles([a[0] / b[0] for a, b in zip(ours, other)], n=4)
-    rates, cpu = (
-        [statistics.median(run[column] for run in side) for side in (ours, other)]
-        for column in (0, 1)
+def cell(runs: list[Figures], ours: list[Figures]) -> str:
+    rate, cpu = map(statistics.median, zip(*runs))
+    low, middle, high = statistics.quantiles(
+        [a[0] / b[0] for a, b in zip(ours, runs)], n=4, method="inclusive"
     )
-    ratio = f"{middle:.2f} ({low:.2f} to {high:.2f})"
-    return f"| {name} | {rates[0]:.0f} | {rates[1]:.0f} | {ratio} | {cpu[0]:.2f} | {cpu[1]:.2f} |"
+    return f"{rate:.0f}/s, {cpu:.2f} ms" + (
+        f" | {middle:.2f} ({low:.2f} to {high:.2f})" if runs is not ours else ""
+    )
+
+
+def compare(name: str, sides: list[Callable[[], Figures] | None], rounds: int) -> None:
+    """Print a row. The first side is ours."""
+    runs: list[list[Figures]] = [[] for _side in sides]
+    for _round in range(rounds):
+        for side, results in random.sample(list(zip(sides, runs)), len(sides)):
+            if side:
+                results.append(side())
+    print(
+        f"| {name} | {' | '.join(cell(one, runs[0]) if one else '|' for one in runs)} |", flush=True
+    )
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(usage=__doc__)
-    parser.add_argument("other", help="the binary to compare with")
+    parser.add_argument("others", nargs="+", help="the binaries to compare with")
     parser.add_argument(
         "--rounds",
         type=int,
         default=7,
         help="number of measurement pairs per table row, at least 2",
     )
-    parser.add_argument("--seconds", type=float, default=2, help="duration of each measurement")
+    parser.add_argument(
+        "--seconds",
+        type=float,
+        default=2,
+        help="duration of each measurement; large objects get three times that",
+    )
     parser.add_argument("--sizes", nargs="*", choices=SIZES, default=list(SIZES))
+    parser.add_argument("--no-bulk", action="store_true", help="omit listings and bulk deletes")
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         program = folder / "load"
         subprocess.run(["go", "build", "-o", program, HERE / "balancer/load.go"], check=True)
         clusters = [
-            stack.enter_context(Nodes(folder / name, executable=executable, environment=DEFAULTS))
-            for name, executable in (("ours", ""), ("other", arguments.other))
+            stores.start(stack, folder / str(n), binary)
+            for n, binary in enumerate(["", *arguments.others])
         ]
-        for nodes in clusters:
-            prepare(nodes)
-        print("| request | ours, a second | other | ratio | our CPU, ms | other |")
-        print("|---|---|---|---|---|---|", flush=True)
-
-        def compare(name: str, sides: list[Callable[[], tuple[float, float]]]) -> None:
-            runs: list[list[tuple[float, float]]] = [[], []]
-            for number in range(arguments.rounds):
-                for side in (0, 1) if number % 2 else (1, 0):
-                    runs[side].append(sides[side]())
-            print(row(name, *runs), flush=True)
-
+        print(*(f"- {store.name}: {store.guarantee}" for store in clusters), "", sep="\n")
+        print("| request | ours |", *(f"{store.name} | ratio |" for store in clusters[1:]))
+        print("|---" * 2 * len(clusters) + "|", flush=True)
         for size in arguments.sizes:
             for name, (method, fresh) in REQUESTS.items():
-                given = (method, fresh, SIZES[size], arguments.seconds)
-                compare(
-                    f"{name}, {size}", [partial(load, program, nodes, *given) for nodes in clusters]
+                given = (
+                    method,
+                    fresh,
+                    SIZES[size],
+                    arguments.seconds * (3 if "MiB" in size else 1),
                 )
-        ours, other = map(bulk_cases, clusters)
-        for name in ours:
-            compare(name, [ours[name], other[name]])
+                compare(
+                    f"{name}, {size}",
+                    [partial(load, program, store, *given) for store in clusters],
+                    arguments.rounds,
+                )
+        bulk = [
+            bulk_cases(store.nodes) if store.nodes and not arguments.no_bulk else {}
+            for store in clusters
+        ]
+        for name in bulk[0]:
+            compare(name, [cases.get(name) for cases in bulk], arguments.rounds)
 
 
 if __name__ == "__main__":

@@ -10,6 +10,9 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
@@ -62,6 +65,10 @@ func (w *worker) run(ctx context.Context, client *http.Client, method string, ur
 			continue
 		}
 		if method == http.MethodPut {
+			// No two blocks are equal, because some servers store equal blocks once.
+			for at := 0; at+8 <= len(body); at += 256 << 10 {
+				_, _ = rand.Read(body[at : at+8])
+			}
 			upload.Reader = bytes.NewReader(body)
 			request.Body = io.NopCloser(&upload)
 			request.ContentLength = int64(len(body))
@@ -102,6 +109,23 @@ func (w *worker) run(ctx context.Context, client *http.Client, method string, ur
 	}
 }
 
+// presign adds an AWS Signature Version 4 to a URL whose path needs no escapes.
+func presign(method, url, account string) string {
+	id, secret, _ := strings.Cut(account, ":")
+	parts, stamp := strings.SplitN(url, "/", 4), time.Now().UTC().Format("20060102T150405Z")
+	scope := stamp[:8] + "/us-east-1/s3/aws4_request"
+	query := "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=" + strings.ReplaceAll(id+"/"+scope, "/", "%2F") +
+		"&X-Amz-Date=" + stamp + "&X-Amz-Expires=600&X-Amz-SignedHeaders=host"
+	canonical := fmt.Appendf(nil, "%s\n/%s\n%s\nhost:%s\n\nhost\nUNSIGNED-PAYLOAD", method, parts[3], query, parts[2])
+	key := []byte("AWS4" + secret)
+	for _, text := range append(strings.Split(scope, "/"), fmt.Sprintf("AWS4-HMAC-SHA256\n%s\n%s\n%x", stamp, scope, sha256.Sum256(canonical))) {
+		mac := hmac.New(sha256.New, key)
+		mac.Write([]byte(text))
+		key = mac.Sum(nil)
+	}
+	return fmt.Sprintf("%s?%s&X-Amz-Signature=%x", url, query, key)
+}
+
 func main() {
 	method := flag.String("method", "GET", "GET or PUT")
 	targets := flag.String("targets", "", "base URLs, separated by commas; workers are dealt out to them in turn")
@@ -110,7 +134,8 @@ func main() {
 	size := flag.Int("size", 4<<20, "bytes per object")
 	workers := flag.Int("workers", 9, "connections")
 	seconds := flag.Float64("seconds", 5, "duration")
-	fresh := flag.Bool("fresh", false, "a new key for each request, which must be anonymous")
+	fresh := flag.Bool("fresh", false, "a new key for each request, anonymous or with -account")
+	account := flag.String("account", "", "ID:SECRET of a throwaway cluster, to sign each URL")
 	ca := flag.String("ca", "", "CA certificate")
 	flag.Parse()
 
@@ -131,7 +156,8 @@ func main() {
 		WriteBufferSize:     64 << 10,
 	}}
 	bases, signatures := strings.Split(*targets, ","), strings.Split(*queries, "\n")
-	body := bytes.Repeat([]byte("0123456789abcdef"), *size/16)
+	body := make([]byte, *size)
+	_, _ = rand.Read(body)
 	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(*seconds*float64(time.Second)))
 	defer cancel()
 
@@ -144,11 +170,15 @@ func main() {
 			defer group.Done()
 			key := fmt.Sprintf("%s/%s%d", bases[i%len(bases)], *prefix, i)
 			crew[i].run(ctx, client, *method, func() string {
+				url := key
 				if *fresh {
-					return fmt.Sprintf("%s-%d", key, time.Now().UnixNano())
+					url = fmt.Sprintf("%s-%d", key, time.Now().UnixNano())
 				}
-				return key + signatures[i%len(signatures)]
-			}, body)
+				if *account != "" {
+					return presign(*method, url, *account)
+				}
+				return url + signatures[i%len(signatures)]
+			}, bytes.Clone(body))
 		}()
 	}
 	group.Wait()
