@@ -50,6 +50,10 @@ servers:
         - The process manager. C(kind) is V(systemd), V(docker), V(podman), V(kubernetes) or empty.
           C(name) is the name of the unit or container.
       type: dict
+    node:
+      description: This host's name in the volumes, if a systemd unit has several pools.
+      type: str
+      version_added: 1.4.0
     volumes:
       description: The server's volume arguments, unexpanded.
       type: list

@@ -14,6 +14,7 @@ import itertools
 import os
 import pwd
 import re
+import socket
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Callable
@@ -85,9 +86,13 @@ def _describe(
                     "format_error": error,
                 }
             )
+    kept_by = supervisor(read_text(os.path.join(directory, "cgroup")))
+    # format.json does not say which of several pools a drive is in.
+    pooled = kept_by["kind"] == "systemd" and sum(bool(_RANGE.search(v)) for v in volumes) > 1
     return {
         "pid": pid,
-        "kept_by": supervisor(read_text(os.path.join(directory, "cgroup"))),
+        "kept_by": kept_by,
+        "node": next(filter(_is_local, hosts_of(volumes)), "") if pooled else "",
         "volumes": volumes,
         "port": port,
         "console_port": int(flags.get("console-address", "").rpartition(":")[2] or 0),
@@ -102,6 +107,19 @@ def _describe(
         },
         "drives": drives,
     }
+
+
+def _is_local(host: str) -> bool:
+    """Whether a name resolves to this machine. Connecting a UDP socket sends nothing."""
+    try:
+        family, kind, _protocol, _name, address = socket.getaddrinfo(
+            host.strip("[]"), 9, type=socket.SOCK_DGRAM
+        )[0]
+        with socket.socket(family, kind) as probe:
+            probe.connect(address)
+            return probe.getsockname()[0] in (address[0], "127.0.0.1")
+    except OSError:
+        return False
 
 
 def _owner(status: str, kind: str, entry: Callable[[int], Any]) -> str:

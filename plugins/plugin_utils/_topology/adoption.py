@@ -110,6 +110,7 @@ def adoption(
     - `live_only`: why the drives cannot be copied, so that only move_live.yml works, or ""
     - `notices`: the accounts that will notice a change, and the dropped flags
     - `drives`: the mount points on the new hosts
+    - `pools`, if several stay in place, and `other_drives`: the variables of hosts that differ
     - `machines`: the Ansible connection variables of each machine
     - `parity`: None for MinIO's default
     - `settings` and `secret_settings`: the environment variables to carry over
@@ -124,7 +125,8 @@ def adoption(
     ]
     if problems := _check_cluster(found, servers):
         return {"problems": problems}
-    live_only = _other_layout(servers, hosts)
+    pooled = not hosts and all(server.get("node") for server in servers)
+    live_only = "" if pooled else _other_layout(servers, hosts)
     if not hosts:
         move = f"{live_only}; list new hosts in minio_adopt_hosts, and use move_live.yml"
         if problems := [move] if live_only else _check_in_place(servers):
@@ -141,7 +143,7 @@ def adoption(
         if name not in _KEPT_FLAGS
     }
     return {
-        **(_new_layout(hosts) if live_only else _same_layout(servers, hosts, settings)),
+        **(_new_layout(hosts) if live_only else _same_layout(servers, hosts, settings, pooled)),
         "live_only": live_only,
         "notices": notices(manifest or {}, first["root_user"])
         + [f"the flag {flag} is left out: {why}" for flag, why in flags.items()],
@@ -180,7 +182,7 @@ def _new_layout(hosts: Sequence[str]) -> dict[str, Any]:
 
 
 def _same_layout(
-    servers: Sequence[Server], hosts: Sequence[str], settings: Mapping[str, str]
+    servers: Sequence[Server], hosts: Sequence[str], settings: Mapping[str, str], pooled: bool
 ) -> dict[str, Any]:
     first = servers[0]
     names = [f"minio{number}" for number in range(1, len(servers) + 1)]
@@ -188,18 +190,33 @@ def _same_layout(
     if not hosts:
         names = running_servers.hosts_of(first["volumes"])
         paths = [drive["directory"] for drive in first["drives"]]
+    pools, own = [{"hosts": names, "drives": paths}], [paths] * len(servers)
+    if pooled:
+        servers = sorted(servers, key=lambda server: names.index(server["node"]))
+        if absent := sorted(set(names) - {server["node"] for server in servers}):
+            return {
+                "problems": [f"the nodes {join(absent)} were not found; add them to the inventory"]
+            }
+        own = [[drive["directory"] for drive in server["drives"]] for server in servers]
+        pools = [
+            {
+                "hosts": running_servers.hosts_of([volume]),
+                "drives": running_servers.own_paths([volume], first["port"]),
+            }
+            for volume in first["volumes"]
+        ]
     written = first["environment"].get("MINIO_STORAGE_CLASS_STANDARD", "").rpartition(":")[2]
     parity = int(written) if written else None
     planned = plan(
-        [{"hosts": names, "drives": paths}],
+        pools,
         parity=parity,
         set_drive_count=settings.get("MINIO_ERASURE_SET_DRIVE_COUNT"),
         allow_node_loss=True,
     )
     places = {
         (name, path): {"mounted": True, "format_json": drive["format_json"]}
-        for name, server in zip(names, servers)
-        for path, drive in zip(paths, server["drives"])
+        for name, server, mounts in zip(names, servers, own)
+        for path, drive in zip(mounts, server["drives"])
     }
     return {
         "problems": planned["problems"] or drive_checks.compare_format(planned["pools"], places)[0],
@@ -210,6 +227,12 @@ def _same_layout(
             for name, server, address in itertools.zip_longest(names, servers, hosts)
         ],
         "drives": paths,
+        "pools": pools if pooled else [],
+        "other_drives": {
+            name: {"minio_server_drives": [{"path": path} for path in sorted(mounts)]}
+            for name, mounts in zip(names, own)
+            if set(mounts) != set(paths)
+        },
         "parity": parity,
     }
 

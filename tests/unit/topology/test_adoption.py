@@ -157,6 +157,37 @@ def test_cluster_of_another_layout_can_only_move_live():
     assert found["live_only"] and found["problems"] == [] and len(found["nodes"]) == 4
 
 
+def with_pools(*pools):
+    """Return the facts by machine. A pool is a range of host numbers, and a drive."""
+    volumes, found = [f"http://m{{{hosts[0]}...{hosts[-1]}}}{path}" for hosts, path in pools], {}
+    unit = {"kind": "systemd", "name": "minio.service"}
+    for hosts, path in pools:
+        for host in reversed(hosts):
+            facts = {**server(host, 0), "node": f"m{host}", "volumes": volumes, "kept_by": unit}
+            drive = {**server(1)["drives"][0], "path": path, "directory": path, "mounted": True}
+            drive["format_json"].update(this=f"{host}{path}", sets=[[f"{n}{path}" for n in hosts]])
+            found.setdefault(f"old{host}", [facts])[0]["drives"].append(drive)
+    return found
+
+
+def test_pools_that_share_hosts_are_adopted_in_place():
+    found = adoption(with_pools((range(1, 4), "/a"), (range(1, 5), "/b")), [])
+    assert found["problems"] == [] and found["pools"] == [
+        {"hosts": ["m1", "m2", "m3"], "drives": ["/a"]},
+        {"hosts": ["m1", "m2", "m3", "m4"], "drives": ["/b"]},
+    ]
+    assert found["nodes"] == [{"name": f"m{n}", "machine": f"old{n}"} for n in range(1, 5)]
+    assert found["drives"] == ["/a", "/b"]
+    assert found["other_drives"] == {"m4": {"minio_server_drives": [{"path": "/b"}]}}
+
+
+def test_adoption_needs_the_hosts_of_every_pool():
+    found = with_pools((range(1, 4), "/a"), (range(4, 7), "/a"))
+    assert adoption(found, [])["problems"] == []
+    [problem] = adoption({f"old{n}": found[f"old{n}"] for n in (1, 2, 3)}, [])["problems"]
+    assert "m4, m5, m6 were not found" in problem
+
+
 def test_single_server_can_only_move_live():
     alone = server(1)
     alone["drives"][0]["format_json"]["sets"] = [["11"]]
