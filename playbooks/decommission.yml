@@ -1,7 +1,7 @@
 ---
 # Decommission a pool: move its objects to the other pools. Then remove the pool with remove_pool.yml.
-# Stop all clients that write first. If the run is interrupted, run it again to resume waiting.
-#   ansible-playbook playbooks/decommission.yml -i inventories/prod -e minio_topology_pool=2 -e minio_topology_writes_stopped=true
+# If the run is interrupted, run it again to resume waiting.
+#   ansible-playbook playbooks/decommission.yml -i inventories/prod -e minio_topology_pool=2
 #     [-e minio_topology_set_aside=true] [-e minio_topology_stop=true]
 - name: Run preflight checks
   ansible.builtin.import_playbook: preflight.yml

@@ -125,7 +125,7 @@ RELEASE = {
     "molecule-default": scenario("default"),
     **{f"molecule-{name}": scenario(name) for name in ("full", "operations")},
     **{f"molecule-{name}": scenario(name) for name in ("ordinary", "debian13", "topology")},
-    "molecule-adopt": scenario("adopt"),
+    **{f"molecule-{name}": scenario(name) for name in ("single", "adopt")},
     **{f"molecule-{name}": scenario(name, "galaxy.yml") for name in ("sites", "offline")},
     "molecule-releases": scenario("releases"),
     **{f"molecule-{name}": lookalike(name, "molecule test") for name in ("rocky9", "ubuntu2404")},

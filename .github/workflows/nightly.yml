@@ -27,6 +27,7 @@ jobs:
           - molecule-ordinary
           - molecule-debian13
           - molecule-topology
+          - molecule-single
           - molecule-adopt
           - molecule-sites
           - molecule-offline

@@ -48,6 +48,8 @@ class Task:
     path: tuple[Data, ...]
     # The earlier tasks that register a variable or set a fact, by the variable's name.
     earlier: Mapping[str, Task] = field(default_factory=dict)
+    # The later includes of this same task.
+    repeats: list[Task] = field(default_factory=list)
 
 
 def _role(name: str, entry: str, path: tuple[Data, ...]) -> Iterator[Task]:
@@ -94,6 +96,9 @@ def tasks(playbook: str) -> list[Task]:
     for task in found:
         task.earlier = earlier
         names = task.args if task.module == "set_fact" else [task.path[-1].get("register")]
+        first = earlier.get(task.path[-1].get("register"))
+        if first and first.path[-1] is task.path[-1]:
+            first.repeats.append(task)
         # The lookups of awx.awx would connect to a server.
         if any(names) and "awx.awx." not in str(task.args):
             earlier = {name: task for name in names if name} | earlier
@@ -153,7 +158,10 @@ class Run:
                 result = self.results[host].get(task.module, {})
                 if "loop" in task.path[-1]:
                     item = _loop_var(task.path[-1])
-                    each = [{**result, item: call[item]} for call in self.calls(task, host)]
+                    # The conditions of a later include can read this variable.
+                    self.facts[host, name] = {"results": []}
+                    runs = (list(self.calls(one, host)) for one in (task, *task.repeats))
+                    each = [{**result, item: call[item]} for call in next(filter(None, runs), [])]
                     result = {"results": each}
                 self.facts[host, name] = result
         return self.facts[host, name]

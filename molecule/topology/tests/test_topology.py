@@ -33,6 +33,8 @@ EXPANDED, SHRUNK, REPLACED = (
 FIRST, SECOND = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 SECOND_POOL = ["-e", "minio_topology_pool=2"]
 STOPPED, ASIDE = "-eminio_topology_writes_stopped=true", "-eminio_topology_set_aside=true"
+# Makes the playbooks treat the server like an older build.
+OLD_BUILD = "-e__minio_topology_live=false"
 # The number of slow uploads that stay open during a decommission. MinIO picks each upload's pool at
 # random. With six uploads, at least one almost always goes to the pool being decommissioned.
 LATE = 6
@@ -195,7 +197,7 @@ def test_rebalance_skips_pools_that_are_already_balanced():
         assert green(play("rebalance", *EXPANDED)).changed() == []
 
 
-def test_pools_are_rebalanced_while_clients_read(cluster, written):
+def test_pools_are_rebalanced_while_clients_write(cluster, written):
     contents = overwrite(cluster, "oracle1-cache", "rebalanced")
     with ballast(FIRST, 700):
         with clients(cluster):
@@ -203,11 +205,14 @@ def test_pools_are_rebalanced_while_clients_read(cluster, written):
         assert foreseen.result("Show the rebalance result")["msg"].startswith(
             "The pools are unevenly filled"
         )
-        refused(play("rebalance", *EXPANDED), "Stop all clients that write")
-        refused(play("rebalance", STOPPED, *EXPANDED), "objects would revert to an older version")
-        with clients(cluster, mix=READING) as reading:
-            done = green(play("rebalance", STOPPED, ASIDE, *EXPANDED))
-    kept(reading, "rebalance")
+        refused(play("rebalance", OLD_BUILD, *EXPANDED), "Stop all clients that write")
+        refused(
+            play("rebalance", OLD_BUILD, STOPPED, *EXPANDED),
+            "objects would revert to an older version",
+        )
+        with clients(cluster) as load:
+            done = green(play("rebalance", *EXPANDED))
+    kept(load, "rebalance")
     assert (
         done.result("Show the rebalance result")["msg"].startswith("complete: ")
         and "complete: 0 " not in done.text
@@ -244,7 +249,7 @@ def policies(cluster):
 
 def test_pool_decommission_requires_confirmation_that_no_client_writes():
     green(play("decommission", "--check", *SECOND_POOL, *EXPANDED))
-    refused(play("decommission", *SECOND_POOL, *EXPANDED), "Stop all clients that write")
+    refused(play("decommission", OLD_BUILD, *SECOND_POOL, *EXPANDED), "Stop all clients that write")
 
 
 @pytest.fixture(scope="module")
@@ -255,7 +260,7 @@ def rewritten(cluster):
 def test_pool_decommission_is_rejected_if_it_would_revert_objects_to_older_versions(
     rewritten, policies
 ):
-    seen = play("decommission", *SECOND_POOL, STOPPED, *EXPANDED)
+    seen = play("decommission", OLD_BUILD, *SECOND_POOL, STOPPED, *EXPANDED)
     refused(seen, "objects would revert to an older version")
     assert (
         "accounts and policies, would revert" in seen.text
@@ -308,15 +313,18 @@ def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     # Wait until the server has chosen a pool for each upload.
     time.sleep(5)
     with clients(cluster, mix=READING) as reading:
-        moved = green(play("decommission", *SECOND_POOL, STOPPED, ASIDE, *EXPANDED))
+        moved = green(play("decommission", OLD_BUILD, *SECOND_POOL, STOPPED, ASIDE, *EXPANDED))
     ending.set()
     for upload in late:
         upload.join()
     assert status == {f"late-{number}": 200 for number in range(LATE)}
-    kept(reading, "decommission")
+    kept(reading)
     assert "decommission of pool 2: " in moved.text
     assert written.report().problems(failed=None) == [] and rewritten() == {b"new"}
 
+    assert ssh(SECOND[0], "ls", f"/mnt/minio/drive1/{written.bucket}").stdout.count("late-") == 0
+    # An older build leaves them there.
+    copy_to_both_pools(f"{written.bucket}/late-0")
     refused(play("remove_pool", *SHRUNK), "MinIO reports the pool as decommissioned, but ")
     green(play("decommission", *SECOND_POOL, STOPPED, *EXPANDED))
     assert all(cluster.boto3().head_object(Bucket=written.bucket, Key=key) for key in status)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import itertools
 import json
-from datetime import datetime, timedelta, timezone
 
 import pytest
-from test_topology import FIRST, STOPPED, clients, green, refused, reinstall
+from test_topology import FIRST, clients, green, kept, refused, reinstall
 
 from tests.resilience.cluster import Cluster
 from tests.support.load import repeating
+from tests.support.scenario.growth import fill, versions
 from tests.support.scenario.hosts import SCENARIO, STATE, ssh
 from tests.support.scenario.playbooks import play
 
@@ -27,11 +27,15 @@ def run(tmp_path):
         mounted = ssh(host, "findmnt", "-nfo", "SOURCE", path).stdout.strip()
         return mounted or "/dev/vd" + ("b" if host == "minio4" else chr(ord("b") + int(path[-1])))
 
-    def with_pools(pools: list[dict], playbook: str, *arguments: str):
+    def with_pools(pools: list[dict], playbook: str, *arguments: str, new=()):
         hosts = {}
         for pool in pools:
             for host, path in itertools.product(pool["hosts"], pool["drives"]):
-                drive = {"path": path, "device": device(host, path), "format": True}
+                drive = {
+                    "path": path,
+                    "device": dict(new).get((host, path)) or device(host, path),
+                    "format": True,
+                }
                 hosts.setdefault(host, {"minio_server_drives": []})["minio_server_drives"].append(
                     drive
                 )
@@ -42,34 +46,6 @@ def run(tmp_path):
         return play(playbook, "-i", str(file), *arguments)
 
     return with_pools
-
-
-def versions(s3) -> dict:
-    found = {}
-    for item in s3.list_object_versions(Bucket="grown")["Versions"]:
-        got = s3.get_object(Bucket="grown", Key=item["Key"], VersionId=item["VersionId"])
-        found[item["VersionId"]] = (
-            got["Body"].read(),
-            got["TagCount"],
-            got["ObjectLockRetainUntilDate"],
-        )
-    return found
-
-
-def fill(s3, prefix: str) -> dict:
-    lock = {
-        "ObjectLockMode": "COMPLIANCE",
-        "ObjectLockRetainUntilDate": datetime.now(timezone.utc) + timedelta(1),
-    }
-    for number, size in itertools.product(range(8), (10, 400_000)):
-        s3.put_object(
-            Bucket="grown",
-            Key=f"{prefix}{number}",
-            Body=bytes([number]) * size,
-            Tagging="a=b",
-            **lock,
-        )
-    return versions(s3)
 
 
 def test_each_host_gets_further_drives_without_a_failed_request(cluster, s3, run):
@@ -87,6 +63,20 @@ def test_each_host_gets_further_drives_without_a_failed_request(cluster, s3, run
     load.remove()
 
 
+def test_drive_and_host_of_several_pools_are_replaced(s3, run):
+    before, lab = fill(s3, "d"), Cluster(f"molecule-{SCENARIO}", (), (), STATE)
+    drive, spare = MORE["drives"][1], "/dev/vdc"
+    ssh("minio1", "xfs_io", "-x", "-c", "shutdown", drive)
+    chosen = ("-eminio_topology_host=minio1", f"-eminio_topology_drive={drive}")
+    green(run([OLD, MORE], "replace_drive", *chosen, new={("minio1", drive): spare}))
+    assert ssh("minio1", "findmnt", "-nfo", "SOURCE", drive).stdout.strip() == spare
+    reinstall("minio3")
+    green(run([OLD, MORE], "replace_node", "-eminio_topology_host=minio3"))
+    assert lab.wait_repaired() is not None
+    with lab.without("minio2"):
+        assert versions(s3) == before
+
+
 def test_fourth_host_joins_without_a_failed_request(cluster, s3, run):
     reinstall("minio4")
     before = fill(s3, "b")
@@ -98,15 +88,10 @@ def test_fourth_host_joins_without_a_failed_request(cluster, s3, run):
 
 def test_first_pool_leaves_and_any_node_may_stop(cluster, s3, run):
     before = fill(s3, "c")
-    green(
-        run(
-            [OLD, MORE, WIDE],
-            "decommission",
-            "-eminio_topology_pool=1",
-            STOPPED,
-            "-eminio_topology_set_aside=true",
-        )
-    )
+    with clients(cluster, rate=3) as load:
+        green(run([OLD, MORE, WIDE], "decommission", "-eminio_topology_pool=1"))
+    kept(load, "decommission")
+    assert load.report().problems() == []
     with clients(cluster, rate=3) as load:
         done = green(run([MORE, WIDE], "remove_pool"))
     (listed,) = done.result("List the objects on the drives")["results"]

@@ -40,7 +40,7 @@ ASIDE = f"{SYSTEM}/superseded"
 NAMES = 200
 _DIRECTORY = "__XLDIR__"
 # Matches MinIO's internal state files, which it rewrites constantly and recreates if missing.
-_OWN = re.compile(r"/(\.usage|\.bloomcycle|\.background-heal|\.tracker|\.heal)")
+_OWN = re.compile(r"/(\.usage|\.bloomcycle|\.background-heal|\.tracker|\.heal|\.metacache/)")
 
 
 class Unreadable(Exception):

@@ -43,6 +43,12 @@ def compare(
     configured = {
         host: [_plain(pool) for pool in facts.get("pools") or []] for host, facts in servers.items()
     }
+    if len(wanted) > 1:
+        # A single host lists its drives by path, until it gets a second pool.
+        configured = {
+            host: [[re.sub("^/", f"{host}/", item) for item in pool] for pool in known]
+            for host, known in configured.items()
+        }
     new = [number for number, has in formatted.items() if not has]
     if new and allowed != "append":
         problems.append(

@@ -35,7 +35,7 @@ def _by_share(
             found[f"{host} {number}"] = result["content"]
             if host in sources or result.get("__minio_topology_share") in list(sources):
                 leaving.append(f"{host} {number}")
-    if found and not leaving and any(isinstance(source, Mapping) for source in sources):
+    if not leaving and any(isinstance(source, Mapping) for source in sources):
         raise ValueError("no node has listed the drives of the pool")
     return found, leaving
 
@@ -141,8 +141,8 @@ def left(contents: Mapping[str, Facts], nodes: Collection[Any]) -> dict[str, Any
     """Find the objects and settings that a decommission has left on a pool's nodes.
 
     Only objects on at least two drives count, because a single part cannot be read.
-    Returns `left` (whether any remain), `text` (their description), and a `note` about unreadable
-    leftovers.
+    Returns `left` (whether any remain), `text` (their description), a `note` about unreadable
+    leftovers, and a lower bound of the open multipart `uploads`.
     """
     contents, nodes = _by_share(contents, nodes)
     contents = {node: contents[node] for node in nodes}
@@ -173,6 +173,7 @@ def left(contents: Mapping[str, Facts], nodes: Collection[Any]) -> dict[str, Any
     return {
         "left": bool(whole or cut),
         "note": note,
+        "uploads": max((content["uploads"] for content in contents.values()), default=0),
         "text": (
             f"{max([_count(contents, 'objects'), len(whole)])} objects or settings are left in "
             f"the pool ({_show(whole or sorted(copies))})"

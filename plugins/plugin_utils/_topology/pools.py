@@ -32,7 +32,7 @@ def change(plan: Facts, info: Facts, kind: str) -> dict[str, Any]:
         )
         for pool in plan["pools"]
     ]
-    live = _live(info)
+    live = _live(info, plan["pools"][0]["hosts"][0])
     problems: list[str] = []
     added = [pool for pool in wanted if pool not in live]
     removed = [number for number, pool in enumerate(live) if pool not in wanted]
@@ -146,11 +146,15 @@ def room(info: Facts, number: int, limit: float) -> dict[str, Any]:
     return {"problems": problems, "note": note, "name": found["name"], "state": found["state"]}
 
 
-def _live(info: Facts) -> list[frozenset[str]]:
+def _live(info: Facts, first_host: str) -> list[frozenset[str]]:
+    """Return the drives of each pool. A single host names its drives by path."""
     found: dict[int, set[str]] = {}
     for drive in info["drives"]:
         if drive["pool"] >= 0:
-            found.setdefault(drive["pool"], set()).add(drive_name(drive["endpoint"]))
+            name = drive_name(drive["endpoint"])
+            found.setdefault(drive["pool"], set()).add(
+                f"{first_host}:{name}" if name.startswith("/") else name
+            )
     return [frozenset(found[number]) for number in sorted(found)]
 
 

@@ -164,15 +164,18 @@ def plan(
     for pool in parsed:
         _lay_out(pool, single, override)
     if single and len(parsed) > 1:
-        problems.append("a single host has only one pool; use larger drives (docs/topology.md)")
+        problems.append(
+            "a single host has only one pool; use larger drives or add hosts (docs/single_host.md)"
+        )
     advice = Advice(parsed, wanted, override)
     for pool in parsed:
         if pool.error:
             problems.append(f"pool {pool.number}: {pool.error}; {advice.fix(pool)}")
         elif pool.set_size == 1 and len(parsed) > 1:
+            move = "replicate its data to a new cluster (docs/single_host.md)"
             problems.append(
                 f"pool {pool.number}: a single-drive pool cannot be combined with other pools; "
-                f"{advice.fix(pool)}"
+                f"{move if pool.number == 1 else advice.fix(pool)}"
             )
     result = _empty(problems, warnings, nodes, parsed)
     if not parsed or problems:
@@ -459,6 +462,11 @@ def _check_losses(
         )
         if allowed:
             warnings.append(f"{text}; accepted by minio_preflight_allow_node_loss_unsafe")
+        elif pool.number == len(pool.hosts) == 1:
+            problems.append(
+                f"{text}; while a single host grows (docs/single_host.md), accept the risk with "
+                "minio_preflight_allow_node_loss_unsafe: true"
+            )
         else:
             problems.append(
                 f"{text}; {advice.fix(pool)}, or accept the risk with "

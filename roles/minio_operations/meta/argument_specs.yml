@@ -151,7 +151,9 @@ argument_specs:
         type: bool
         default: false
       minio_topology_writes_stopped:
-        description: Confirms that no client writes objects or changes buckets and accounts. Required for a decommission or rebalance. Reads can continue.
+        description:
+          - Confirms that no client writes objects or changes buckets and accounts. A decommission then gives up the pool's open uploads.
+          - Required for a decommission or rebalance, unless all nodes run the default build.
         type: bool
         default: false
       minio_topology_set_aside:

@@ -34,6 +34,7 @@
   when:
     - minio_topology_writes_stopped | bool
     - not minio_topology_stop | bool
+    - not __minio_topology_live | bool
     - __minio_topology_room.state != 'active'
 
 - name: decommission | Start or cancel the decommission
@@ -48,11 +49,22 @@
     - not ansible_check_mode
     - __minio_topology_remains.left
 
+- name: decommission | Check that no upload still needs the pool
+  ansible.builtin.assert:
+    that: __minio_topology_remains.uploads == 0
+    quiet: true
+    fail_msg: >-
+      All objects have left pool {{ minio_topology_pool }}, but {{ __minio_topology_remains.uploads }} multipart uploads are still open there, and would fail
+      without it. Run decommission.yml again when they have finished. MinIO removes abandoned uploads after about a day.
+      To give them up now, add -e minio_topology_writes_stopped=true
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+  when: not (minio_topology_stop | bool or minio_topology_writes_stopped | bool or ansible_check_mode)
+
 - name: decommission | Show the next steps
   ansible.builtin.debug:
     msg: >-
       {{ 'Pool ' ~ minio_topology_pool ~ ' accepts no new objects. Run decommission.yml again to finish emptying it.' if minio_topology_stop | bool
-      else 'Pool ' ~ minio_topology_pool ~ ' is empty, and clients may write again. Remove it from minio_server_pools, move hosts without another pool
+      else 'Pool ' ~ minio_topology_pool ~ ' is empty. Remove it from minio_server_pools, move hosts without another pool
       from the group minio_server to the group minio_decommissioned, and run remove_pool.yml soon. Its nodes must stay online until then.' }}
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: not ansible_check_mode

@@ -18,6 +18,10 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
+- name: rebalance | Read the running release of each node
+  ansible.builtin.include_tasks: pools/read_release.yml
+  when: __minio_topology_uneven.pool.uneven | default(false)
+
 - name: rebalance | Require that clients have stopped writing
   ansible.builtin.include_tasks: pools/refuse_writes.yml
   when: __minio_topology_uneven.pool.uneven | default(false)
@@ -32,6 +36,7 @@
   when:
     - minio_topology_writes_stopped | bool
     - __minio_topology_uneven.pool.uneven | default(false)
+    - not __minio_topology_live | bool
 
 - name: rebalance | Start or stop the rebalance
   oracle1.minio.pool: *rebalance

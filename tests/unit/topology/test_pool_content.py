@@ -382,7 +382,12 @@ def test_objects_left_on_only_one_drive_are_reported_as_unreadable():
 
 def test_host_in_two_pools_is_judged_by_pool() -> None:
     def share(path: str, names: dict[str, int]) -> dict[str, Any]:
-        content = {"drives": 1, "settings": {}, "objects": {"count": len(names), "names": names}}
+        content = {
+            "drives": 1,
+            "uploads": 0,
+            "settings": {},
+            "objects": {"count": len(names), "names": names},
+        }
         return {"__minio_topology_share": {"drives": [path]}, "content": content}
 
     hosts = dict.fromkeys("abc", {"results": [share("/old", {}), share("/new", {"bucket/key": 1})]})
@@ -395,3 +400,5 @@ def test_host_in_two_pools_is_judged_by_pool() -> None:
 def test_host_without_a_listing_does_not_count_as_empty() -> None:
     with pytest.raises(ValueError, match="drives of minio4 were not listed"):
         pool_content.left({"minio1": {"results": []}}, ["minio1", "minio4"])
+    with pytest.raises(ValueError, match="no node has listed"):
+        pool_content.left({"minio1": {"results": []}}, [{"drives": ["/old"]}])

@@ -10,8 +10,8 @@ minio_topology_fill_limit: 85
 # Cancel a running decommission or rebalance instead of starting one.
 minio_topology_stop: false
 
-# Set to true to confirm that all clients have stopped writing. Writes can be lost while MinIO moves objects between pools
-# (docs/topology.md). Reads can continue.
+# Confirms that all clients have stopped writing, and gives up the open uploads of a decommissioned pool. Other builds of MinIO than
+# the default need it to move objects (docs/other_builds.md).
 minio_topology_writes_stopped: false
 
 # If two pools have a copy of an object, a decommission or rebalance can overwrite the newer copy

@@ -1,7 +1,4 @@
 ---
-- name: pools | refuse_damage | Read the running release of each node
-  ansible.builtin.import_tasks: pools/read_release.yml
-
 - name: pools | refuse_damage | Compare the objects on the drives with the S3 listing
   ansible.builtin.include_tasks: pools/list_objects.yml
   vars:

@@ -19,6 +19,8 @@ __minio_topology_dropped: >-
   if __minio_topology_cluster is defined else minio_server_drives | map(attribute='path') }}
 # IDs of the data integrity bugs that the inventory's MinIO release has fixed. Empty unless every node runs that release.
 __minio_topology_fixed: "{{ __minio_release_builds.entries | oracle1.minio.fixed_faults(__minio_release, ansible_play_hosts, hostvars) }}"
+# Whether MinIO moves objects safely while clients write.
+__minio_topology_live: "{{ ['DATA-43', 'DATA-85', 'DATA-86'] is subset(__minio_topology_fixed) }}"
 __minio_topology_moving: >-
   {{ __minio_topology_contents
   | oracle1.minio.pool_moving(__minio_topology_sources, __minio_topology_motion, minio_topology_set_aside | bool, __minio_topology_fixed) }}
