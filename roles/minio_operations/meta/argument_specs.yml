@@ -160,6 +160,7 @@ argument_specs:
         description:
           - Whether to move outdated copies of objects that are newer in another pool to C(.minio.sys/superseded) on their drives.
             If false, the playbook fails when it finds such copies, because MinIO could restore them when it moves objects.
+            The default build does not restore them, so the variable has no effect there.
         type: bool
         default: false
       minio_adopt_endpoint:
