@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import socket
 import time
 
 import pytest
@@ -17,11 +16,16 @@ pytestmark = pytest.mark.nightly
 WATCH = 72
 
 
-def test_untrusted_host_cannot_reach_the_gossip():
-    address = LAB[MONITOR]["ansible_host"]
-    socket.create_connection((address, 9148), 5).close()
-    assert ssh("util4", "bash", "-c", f"exec 3<>/dev/tcp/{address}/9148").returncode
-    assert "udp dport 9148 drop" in ssh(MONITOR, "nft", "list", "ruleset").stdout
+def test_only_monitors_reach_the_gossip():
+    connect = (
+        "timeout",
+        "5",
+        "bash",
+        "-c",
+        f"exec 3<>/dev/tcp/{LAB[MONITOR]['ansible_host']}/9148",
+    )
+    assert {host for host in LAB if ssh(host, *connect).returncode == 0} == set(MONITORS)
+    assert "{ tcp, udp } th dport 9148 drop" in ssh(MONITOR, "nft", "list", "ruleset").stdout
 
 
 @pytest.mark.parametrize("host", NODES)

@@ -47,5 +47,6 @@ def test_custom_admin_user_runs_all_playbooks_with_root_access_disabled(cluster,
         run = play("configure", "-e", variables(True, **alice))
     assert run.status == 0, run.text[-3000:]
     assert cluster.boto3().list_buckets()["Buckets"]
-    assert play("deploy", "--tags", "client").status == 0
+    # mc and the healer have her keys.
+    assert play("deploy", "--tags", "server").status == 0
     cluster.mc("admin", "user", "rm", "oracle1", "alice")
