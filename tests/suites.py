@@ -136,6 +136,7 @@ EXTENDED = {
         f"{name}-extended": replace(RELEASE[name], marks="extended")
         for name in ("regression", "checker", "molecule-releases")
     },
+    "unit-extended": Suite([[*PYTEST, "tests/unit"]], (*COLLECTION, "tests/unit"), "extended"),
     # It runs `make demo`.
     "modules-extended": replace(tests(PARALLEL, "tests/modules", *HOSTS), marks="extended"),
     **{f"molecule-{name}": scenario(name) for name in ("vm", "arm64")},

@@ -37,6 +37,7 @@ jobs:
           - regression-extended
           - checker-extended
           - molecule-releases-extended
+          - unit-extended
           - modules-extended
           - molecule-vm
           - molecule-arm64

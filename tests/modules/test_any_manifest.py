@@ -15,7 +15,8 @@ pytestmark = pytest.mark.nightly
 
 
 @pytest.mark.parametrize(
-    ("count", "seed"), [cases(30, 1), cases(10_000, TODAY, pytest.mark.nightly)]
+    ("count", "seed"),
+    [cases(30, 1), cases(10_000, TODAY, pytest.mark.nightly, pytest.mark.extended)],
 )
 def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
@@ -24,7 +25,9 @@ def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, c
         assert not PYTHON.search(answer.get("msg", "")), (number, answer["msg"])
 
 
-@pytest.mark.parametrize(("count", "seed"), [cases(40, 1), cases(3000, TODAY, pytest.mark.nightly)])
+@pytest.mark.parametrize(
+    ("count", "seed"), [cases(40, 1), cases(3000, TODAY, pytest.mark.nightly, pytest.mark.extended)]
+)
 def test_every_accepted_manifest_is_idempotent(tmp_path, count, seed):
     taken = []
     with running(tmp_path) as server:
