@@ -16,7 +16,7 @@ pytestmark = pytest.mark.nightly
 
 @pytest.mark.parametrize(
     ("count", "seed"),
-    [cases(30, 1), cases(10_000, TODAY, pytest.mark.nightly, pytest.mark.extended)],
+    [cases(30, 1), cases(10_000, TODAY, pytest.mark.extended)],
 )
 def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
@@ -26,7 +26,7 @@ def test_invalid_manifest_gets_a_readable_error_not_a_python_exception(server, c
 
 
 @pytest.mark.parametrize(
-    ("count", "seed"), [cases(40, 1), cases(3000, TODAY, pytest.mark.nightly, pytest.mark.extended)]
+    ("count", "seed"), [cases(40, 1), cases(3000, TODAY, pytest.mark.extended)]
 )
 def test_every_accepted_manifest_is_idempotent(tmp_path, count, seed):
     taken = []

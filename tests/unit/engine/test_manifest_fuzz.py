@@ -41,7 +41,7 @@ def told(call: Any, *arguments: Any) -> Any:
 @pytest.mark.nightly
 @pytest.mark.parametrize(
     ("count", "seed"),
-    [cases(300, 1), cases(20_000, TODAY, pytest.mark.nightly, pytest.mark.extended)],
+    [cases(300, 1), cases(20_000, TODAY, pytest.mark.extended)],
 )
 def test_random_manifests_never_cause_raw_python_exception_messages(count, seed):
     for number, manifest in manifests(count, seed, {**OBJECTS, **SETTINGS}):
