@@ -981,3 +981,8 @@ integrity_faults:
     title: Uploads fail during a decommission, or stay in the emptied pool
     fixed_in: []
     covered_by: []
+  - id: DATA-87
+    severity: medium
+    title: A full drive misses a new bucket, and the next lost drive removes it if it is empty
+    fixed_in: []
+    covered_by: []

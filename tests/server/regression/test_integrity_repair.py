@@ -14,7 +14,7 @@ from collections.abc import Iterable
 import pytest
 
 from tests.support.builds import unpatched
-from tests.support.drives import data_directories, differing, missed
+from tests.support.drives import data_directories, differing, injected, missed
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.s3 import must
@@ -293,3 +293,17 @@ def test_list_parts_works_after_a_failed_part_upload(nodes: Nodes) -> None:
         data_directories(metadata.parent)[0].mkdir()
     listing = nodes.get(1, key, uploadId=upload)
     assert (listing.status, listing.all("PartNumber")) == (200, [])
+
+
+@fixed_by("repair-journal", fails_on="1.3.0")
+def test_repair_of_an_empty_bucket_stays_pending_until_a_full_drive_has_it(nodes: Nodes) -> None:
+    bucket = "/created-while-full"
+    nodes.await_repairs()
+    with injected(nodes, 3, "mkdirat:error=ENOSPC", nodes.file(3, bucket)) as trace:
+        must(nodes.put(1, bucket, b""))
+        until("a repair that fails", lambda: trace.read_text().count("ENOSPC") > 1, 30)
+        time.sleep(2)
+        assert not nodes.file(3, bucket).exists()
+        assert nodes.pending(1), "the repair is reported as done"
+    nodes.await_repairs()
+    assert nodes.file(3, bucket).is_dir()

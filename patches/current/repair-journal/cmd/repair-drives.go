@@ -21,6 +21,7 @@ var (
 	errRepairAway  = fmt.Errorf("%w, and the others agree", errRepairWaits)
 	errRepairBusy  = errors.New("the object is locked")
 	errRepairLost  = errors.New("too few drives have it: restore it from a backup, or delete it")
+	errRepairMkdir = errors.New("a drive cannot create the bucket's directory: it may be full or read-only")
 )
 
 // isAway says whether a drive's answer leaves open what it has. A heal replaces corrupt metadata.
@@ -48,7 +49,7 @@ func (z *erasureServerPools) repair(ctx context.Context, key repairKey, interrup
 		if strings.Contains(drives, driveAway) {
 			return errRepairWaits
 		}
-		return z.repairBucket(ctx, key.bucket)
+		return z.healBucketOnAllDrives(ctx, key.bucket)
 	case repairPrefix:
 		// The heal of a new drive visits every object anyway.
 		if strings.Trim(drives, driveReady) != "" {
@@ -81,12 +82,24 @@ func (z *erasureServerPools) repairBuckets(ctx context.Context) error {
 	return err
 }
 
+// repairBucket precedes other repairs. A drive that refuses the bucket must not block them, so that
+// becomes a repair of its own.
 func (z *erasureServerPools) repairBucket(ctx context.Context, bucket string) error {
+	err := z.healBucketOnAllDrives(ctx, bucket)
+	if errors.Is(err, errRepairMkdir) {
+		globalRepairs.add(repairKey{bucket: bucket, scope: repairBucket})
+		return nil
+	}
+	return err
+}
+
+func (z *erasureServerPools) healBucketOnAllDrives(ctx context.Context, bucket string) error {
 	_, err := z.HealBucket(ctx, bucket, madmin.HealOpts{Remove: true})
 	if err != nil && !isErrBucketNotFound(toObjectErr(err, bucket)) {
 		return err
 	}
 	// The heal succeeds if most nodes answer, and hides the errors of their drives.
+	var lacking []string
 	for _, set := range z.setsFor(minioMetaBucket, "") {
 		for _, disk := range set.getDisks() {
 			if disk == nil {
@@ -94,10 +107,20 @@ func (z *erasureServerPools) repairBucket(ctx context.Context, bucket string) er
 			}
 			if _, err := disk.StatVol(ctx, bucket); isSilence(err) {
 				return errRepairWaits
+			} else if err != nil {
+				lacking = append(lacking, disk.Endpoint().String())
 			}
 		}
 	}
-	return nil
+	if lacking == nil {
+		return nil
+	}
+	if exists, _, err := z.bucketToKeep(ctx, bucket); err != nil {
+		return errRepairWaits
+	} else if !exists {
+		return nil
+	}
+	return &repairDrivesError{errRepairMkdir, lacking}
 }
 
 func (z *erasureServerPools) repairInSet(ctx context.Context, set *erasureObjects, key repairKey, interrupted bool, knownAway int) error {
