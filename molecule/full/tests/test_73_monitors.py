@@ -6,6 +6,7 @@ import time
 
 import pytest
 
+from tests.resilience.cluster import DRIVE
 from tests.support.scenario.changes import MACHINES, boot
 from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, NODES, ssh
 from tests.support.scenario.monitoring import load, prometheus, receiver  # noqa: F401 fixtures
@@ -17,19 +18,19 @@ WATCH = 72
 
 
 def test_only_monitors_reach_the_gossip():
-    connect = (
-        "timeout",
-        "5",
-        "bash",
-        "-c",
-        f"exec 3<>/dev/tcp/{LAB[MONITOR]['ansible_host']}/9148",
-    )
-    assert {host for host in LAB if ssh(host, *connect).returncode == 0} == set(MONITORS)
+    connect = f"exec 3<>/dev/tcp/{LAB[MONITOR]['ansible_host']}/9148"
+    for host in LAB:
+        done = ssh(host, "timeout", "5", "bash", "-c", connect)
+        # 124 is the timeout of a dropped packet. A failed login has another status.
+        assert done.returncode == (0 if host in MONITORS else 124), (host, done.stderr)
     assert "{ tcp, udp } th dport 9148 drop" in ssh(MONITOR, "nft", "list", "ruleset").stdout
 
 
 @pytest.mark.parametrize("host", NODES)
 def test_host_that_loses_power_sends_one_message(host, prometheus, receiver, tmp_path):
+    # An upload that an earlier crash interrupted raises MinioDataSetAside. End it as docs/rare_failures.md says.
+    for node in NODES:
+        MACHINES.on(node, "rm", "-rf", f"{DRIVE}/.minio.sys/set-aside")
     prometheus.wait_until_quiet(240)
     # For 15 minutes at any pace, Prometheus repeats that the last host is back. That would update this host's message.
     for monitor in MONITORS:
