@@ -8,6 +8,7 @@ import pytest
 
 from tests.resilience.cluster import DRIVE
 from tests.support.scenario.changes import MACHINES, boot
+from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, NODES, ssh
 from tests.support.scenario.monitoring import load, prometheus, receiver  # noqa: F401 fixtures
 from tests.support.scenario.playbooks import play
@@ -32,6 +33,10 @@ def test_host_that_loses_power_sends_one_message(host, prometheus, receiver, tmp
     for node in NODES:
         MACHINES.on(node, "rm", "-rf", f"{DRIVE}/.minio.sys/set-aside")
     prometheus.wait_until_quiet(240)
+    # The webhook was down during earlier tests. Both monitors must resolve that alert before they restart, or
+    # Alertmanager keeps it for four minutes.
+    wait_until("alerts arrive", lambda: "AlertmanagerNotDelivering" not in prometheus.firing(), 120)
+    time.sleep(10)
     # For 15 minutes at any pace, Prometheus repeats that the last host is back. That would update this host's message.
     for monitor in MONITORS:
         ssh(monitor, "systemctl", "restart", "prometheus")
