@@ -123,7 +123,7 @@ RELEASE = {
     "clients": tests(PYTEST, "tests/clients", *COLLECTION),
     "sso": tests(PYTEST, "tests/sso", *COLLECTION),
     "molecule-default": scenario("default"),
-    **{f"molecule-{name}": scenario(name) for name in ("full", "operations")},
+    **{f"molecule-{name}": scenario(name) for name in ("full", "changes", "operations")},
     **{f"molecule-{name}": scenario(name) for name in ("ordinary", "debian13", "topology")},
     **{f"molecule-{name}": scenario(name) for name in ("single", "adopt")},
     **{f"molecule-{name}": scenario(name, "galaxy.yml") for name in ("sites", "offline")},
@@ -149,7 +149,6 @@ RECORDED = RELEASE | EXTENDED
 SUITES = {
     **RECORDED,
     # Names that `make molecule` promises, and the scenarios that have their tests.
-    "molecule-changes": RELEASE["molecule-full"],
     "molecule-tls": RELEASE["molecule-operations"],
     "molecule-images": RELEASE["molecule-default"],
     # In sequence, so that the unpatched build reuses the Go packages that the default build compiled.

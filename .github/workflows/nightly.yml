@@ -23,6 +23,7 @@ jobs:
           - alerts
           - molecule-default
           - molecule-full
+          - molecule-changes
           - molecule-operations
           - molecule-ordinary
           - molecule-debian13

@@ -1,4 +1,4 @@
-"""Which playbooks stop if a host is down. The scenario `full` runs some of them with a real dead host."""
+"""Which playbooks stop if a host is down. The scenario `changes` runs some of them with a real dead host."""
 
 from __future__ import annotations
 

@@ -52,9 +52,7 @@ def test_monitoring_can_move_to_another_host_with_its_prometheus_data(tmp_path):
     samples = "/var/lib/prometheus/metrics2"
     moved = inventory(tmp_path, minio_monitoring=["util4"])
     succeeds("site", *NO_GRAFANA, inventories=moved)
-    # Earlier tests schedule backups on minio1.
-    plain = {item for item in footprint("minio1") if "backup" not in item}
-    assert footprint("minio3") == footprint("minio2") == plain
+    assert footprint("minio3") == footprint("minio2") == footprint("minio1")
     # Copy the Prometheus data as docs/hosts_change.md describes.
     archive = ssh("minio3", "sh", "-c", f"tar -C {samples} -cz . | base64").stdout
     unpack = (

@@ -149,7 +149,7 @@ def test_drives_can_be_enlarged_while_clients_write(cluster):
     for node in NODES:
         loop = "/dev/loop" + ssh(node, "stat", "-c", "%Lr", "/dev/vdb").stdout.strip()
         image = subprocess.check_output(["losetup", "-nO", "BACK-FILE", loop], text=True).strip()
-        assert "molecule-full" in image
+        assert "molecule-changes" in image
         subprocess.run(["truncate", "--size=+2G", image], check=True)
         subprocess.run(["losetup", "--set-capacity", loop], check=True)
     assert "xfs_growfs" in succeeds("preflight").text

@@ -26,7 +26,7 @@ def test_renaming_a_node_in_the_inventory_is_rejected_unless_the_user_allows_dow
     renamed = inventory(tmp_path, renamed={"minio2": "store2"})
     refused = play("site", inventories=renamed)
     assert "renames minio2 to store2" in refused.text and refused.changed() == []
-    # test_90_destroy.py has removed Grafana, and this test does not need it.
+    # This test does not need Grafana.
     site = ("site", "--skip-tags", "grafana")
     succeeds(*site, "-e", "minio_server_allow_outage=true", inventories=renamed)
     assert succeeds(*site, inventories=renamed).changed() == []

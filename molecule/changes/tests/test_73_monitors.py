@@ -6,7 +6,6 @@ import time
 
 import pytest
 
-from tests.resilience.cluster import DRIVE
 from tests.support.scenario.changes import MACHINES, boot
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, NODES, ssh
@@ -29,11 +28,8 @@ def test_only_monitors_reach_the_gossip():
 
 @pytest.mark.parametrize("host", NODES)
 def test_host_that_loses_power_sends_one_message(host, prometheus, receiver, tmp_path):
-    # An upload that an earlier crash interrupted raises MinioDataSetAside. End it as docs/rare_failures.md says.
-    for node in NODES:
-        MACHINES.on(node, "rm", "-rf", f"{DRIVE}/.minio.sys/set-aside")
     prometheus.wait_until_quiet(240)
-    # The webhook was down during earlier tests. Both monitors must resolve that alert before they restart, or
+    # The webhook was down until these tests began. Both monitors must resolve that alert before they restart, or
     # Alertmanager keeps it for four minutes.
     wait_until("alerts arrive", lambda: "AlertmanagerNotDelivering" not in prometheus.firing(), 120)
     time.sleep(10)
