@@ -14,14 +14,14 @@ from tests.support.fixtures import directory, second  # noqa: F401
 from tests.support.server import Server, add_tier, equipped
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The server that most tests share."""
+    """One server for each file. A longer-lived one keeps scanning the buckets of finished tests."""
     with equipped(tmp_path_factory.mktemp("minio")) as started:
         yield started
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def tier(server: Server, second: Server) -> str:
     """Add a remote tier that stores its data on the second test server, and return the tier's name."""
     return add_tier(server, second)

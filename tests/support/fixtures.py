@@ -14,7 +14,7 @@ from tests.support.network import free_port
 from tests.support.server import Server, running
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def second(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """A second MinIO server, for example as a replication target. It has another region, and no KMS or notification target."""
     with running(tmp_path_factory.mktemp("second"), MINIO_SITE_REGION="eu-central-1") as started:
