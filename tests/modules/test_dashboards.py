@@ -553,6 +553,9 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
         ],
     }
     assert execute("report", given, True)["changed"] is True and not path.exists()
+    # A new Prometheus has too few samples for the charts.
+    eventually(lambda: execute("report", given, False) and path.read_text().count("<svg") >= 6, 90)
+    path.unlink()
     # Ignore warnings in the module's result: Ansible collects them per process, so they can come from other tests.
     done = execute("report", given, False)
     assert set(done) <= {"changed", "file", "invocation", "warnings"} and (
@@ -578,7 +581,11 @@ def test_cluster_report_is_one_valid_self_contained_html_page(page: Path) -> Non
         and shape.open == []
         and not {"script", "link", "img", "iframe"} & shape.tags.keys()
     )
-    assert shape.tags["svg"] >= 6 and shape.tags["section"] == 9
+    assert shape.tags["svg"] >= 6
+    assert re.findall(r"<h2[^>]*>([^<,]*)", text) == [
+        *("Health", "Topology", "Capacity", "Requests and latency", "Nodes", "Alerts"),
+        *("Buckets without a second copy", "Certificates", "Open advisories", "Drift"),
+    ]
     for said in (
         "MinIO &lt;oracle1&gt;",
         "1 balancer, 3 of 3 servers online, 6 of 6 drives in use",
