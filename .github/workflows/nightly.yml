@@ -47,6 +47,7 @@ jobs:
           - molecule-ubuntu2604
         include:
           - {machine: ubuntu-24.04-arm, suites: molecule-full}
+          - {machine: ubuntu-24.04-arm, suites: molecule-changes}
           - {machine: ubuntu-24.04-arm, suites: molecule-arm64}
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 240

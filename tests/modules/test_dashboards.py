@@ -33,7 +33,7 @@ from tests.support.network import free_port
 from tests.support.nodes import Nodes
 from tests.support.packages import program
 from tests.support.server import Server
-from tests.support.waiting import eventually
+from tests.support.waiting import eventually, until
 from tests.unit.prometheus.test_tiles import TILES, is_coloured
 
 pytestmark = pytest.mark.nightly
@@ -554,7 +554,7 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
     }
     assert execute("report", given, True)["changed"] is True and not path.exists()
     # A new Prometheus has too few samples for the charts.
-    eventually(lambda: execute("report", given, False) and path.read_text().count("<svg") >= 6, 90)
+    until("charts", lambda: execute("report", given, False) and path.read_text().count("<svg") >= 6)
     path.unlink()
     # Ignore warnings in the module's result: Ansible collects them per process, so they can come from other tests.
     done = execute("report", given, False)
