@@ -16,6 +16,7 @@ bugfixes:
   - In AWX, a bucket or prefix such as ``0042`` stays text. Rewind could restore other keys.
   - drift.yml keeps the differences of the manifest if one of its objects fails.
   - server - the usable capacity follows the fullest drive of each pool, and wrong keys raise ``MinioRequestsRejected``.
+  - server - a bucket in ``minio_prometheus_buckets`` could get the request counters of another one.
   - minio_prometheus - a dead host sends one message. ``MinioDriveOffline`` names node and drive. Slow uploads raise no latency alert.
   - minio_grafana - bucket sizes cover more than 100 buckets, rates follow ``minio_prometheus_interval``, and no object counts twice in "Objects by size".
   - report.yml can say "Healthy" on the default build, and omits accepted advisories.

@@ -1,13 +1,14 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The metrics show a full drive and wrong keys. tests/modules/test_alert_messages.py follows them to their alerts."""
+"""The metrics show a full drive, wrong keys and the right bucket. tests/alerts follows them to their alerts."""
 
 from __future__ import annotations
 
 import contextlib
 import re
 import shutil
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -50,3 +51,17 @@ def test_wrong_keys_count_as_rejected_and_anonymous_requests_do_not(nodes: Nodes
         for method in ("GET", "HEAD"):
             nodes.request(1, method, "/probe/key", keys=keys)
     assert metric(nodes, "s3_requests_rejected_auth_total") == 4
+
+
+@fixed_by("metrics-show-causes", fails_on="1.3.0", **ONE)
+def test_concurrent_scrapes_get_the_metrics_of_their_own_bucket(nodes: Nodes) -> None:
+    def scrape(bucket: str) -> tuple[str, ...]:
+        answer = nodes.request(1, "GET", f"/minio/metrics/v3/bucket/api/{bucket}", keys=None)
+        return bucket, *set(re.findall(r'bucket="(.*?)"', answer.body.decode()))
+
+    buckets = [nodes.bucket() for _ in range(8)]
+    for bucket in buckets:
+        nodes.put(1, f"{bucket}/key", b"x")
+    names = [bucket.lstrip("/") for bucket in buckets]
+    with ThreadPoolExecutor(len(names)) as pool:
+        assert set(pool.map(scrape, names * 200)) == {(name, name) for name in names}
