@@ -16,7 +16,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_
 from tests.support.collection.credentials import CLUSTER, MASTER, secret
 from tests.support.load import Load
 from tests.support.scenario.health import invocation, wait_until
-from tests.support.scenario.hosts import API, BALANCER, LAB, MEMBERS, MONITOR, NODES, PATIENCE, ssh
+from tests.support.scenario.hosts import API, BALANCER, LAB, MONITOR, NODES, PATIENCE, ssh
 from tests.support.scenario.playbooks import play
 
 
@@ -64,7 +64,7 @@ def renew_from_the_schedule(start: float, end: float) -> None:
     """Stand in for the passing time: give each host a successor with these dates, and run the timer's service."""
     ca = private_ca.derived(MASTER, CLUSTER, 1)
     settings = {"years": 5, "days": 1, "renew_before": 0}
-    for host in MEMBERS:
+    for host in LAB:
         current = ssh(host, "cat", "/etc/minio/certs/node.crt").stdout
         with mock.patch.object(schedule, "_periods", return_value=[(int(start), int(end))]):
             text = schedule.signed(

@@ -16,7 +16,7 @@ from botocore.exceptions import ClientError
 from docs import dashboards
 from tests.support.collection.credentials import secret
 from tests.support.scenario.health import wait_until
-from tests.support.scenario.hosts import LAB, MEMBERS, MONITOR, MONITORS, ssh
+from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, ssh
 from tests.support.scenario.monitoring import (
     load,  # noqa: F401 fixtures
     prometheus,  # noqa: F401 fixtures
@@ -29,7 +29,7 @@ TARGETS = {
     "minio-usage": 1,
     "minio-node": 3,
     "minio-resource": 1,
-    "node": len(MEMBERS),
+    "node": len(LAB),
     "prometheus": len(MONITORS),
     "alertmanager": len(MONITORS),
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.scenario.hosts import BALANCER, MEMBERS, MONITOR, NODES, ssh
+from tests.support.scenario.hosts import BALANCER, LAB, MONITOR, NODES, ssh
 from tests.support.scenario.playbooks import play
 
 
@@ -66,7 +66,7 @@ def test_destroy_restores_files_that_existed_before_the_installation():
     assert (
         ssh(NODES[0], "cat", "/usr/local/bin/mc", "/opt/minio/theirs").stdout == "theirs\ntheirs\n"
     )
-    for host in MEMBERS:
+    for host in LAB:
         assert ssh(host, "test", "-e", "/var/lib/oracle1-minio").returncode != 0
     ssh(BALANCER, "apt-get", "purge", "-qy", "--autoremove", "nginx", "nginx-common")
 

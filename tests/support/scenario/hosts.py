@@ -43,8 +43,6 @@ BALANCER, MONITOR = next(iter(GROUPS.get("minio_lb", [])), ""), max(MONITORS, de
 # Multiplier for the tests' timeouts. It is above 1 on slow, emulated hosts.
 PATIENCE = PLAN.get("patience", 1)
 NODES = GROUPS.get("minio_server", [])
-# The cluster's hosts. LAB also has the spare ones.
-MEMBERS = [host for host in LAB if any(host in group for group in GROUPS.values())]
 # MinIO's S3 and console ports on each node. The load balancers listen on 9000 and 9010.
 API, CONSOLE = 9001, 9011
 # SSH options that reuse one connection per host, because connecting takes longer than most commands.
