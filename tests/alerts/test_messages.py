@@ -33,15 +33,23 @@ LIMITS = {
     "replica_too_slow": {"replication_backlog": 5},
     "tier_hangs": {"ilm_backlog": 5},
 }
-# Their restarts take real time, which must stay below the paced minute of MinioNodeDown.
-RESTARTING = ("crash_loop", "slow_uploads_deep_scrub_rolling_restart")
+# The server's own delays are not paced, and must stay below the paced wait of an alert.
+SLOWER = (
+    # A restart, and the minute of MinioNodeDown.
+    "crash_loop",
+    "slow_uploads_deep_scrub_rolling_restart",
+    # A minute until a repair counts as failed, and the five of MinioRedundancyReduced.
+    "drive_refuses_repairs",
+    # Ten seconds until a new drive is formatted, and the minute of MinioQuorumMarginGone.
+    "new_drive_heals_slowly",
+)
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case[0])
 def test_faults_send_the_messages_that_the_guide_lists(tmp_path, case):
     expected, held = (sorted(alert for name in case for alert in TABLE[name][n]) for n in (0, 1))
     limits = {key: value for name in case for key, value in LIMITS.get(name, {}).items()}
-    with monitored(tmp_path, 0.5 if case[0] in RESTARTING else 0.2, **limits) as monitor:
+    with monitored(tmp_path, 0.5 if case[0] in SLOWER else 0.2, **limits) as monitor:
         with contextlib.ExitStack() as stack:
             faults = [contextlib.contextmanager(FAULTS[name]) for name in case]
             words = [
