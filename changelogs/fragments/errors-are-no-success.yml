@@ -3,6 +3,7 @@ security_fixes:
   - server - a policy with ``NotAction`` is enforced on every node, and no longer stops backups. A repeated key gets 400 (ORACLE1-2026-006).
   - server - an unreadable account or policy stops no other, and denies the affected requests. ``verify.yml`` names it (ORACLE1-2026-007).
   - server - revoking STS tokens reaches all nodes (ORACLE1-2026-008). A batch job needs permissions on its bucket (ORACLE1-2026-009).
+  - server - with site replication, a user or key that is disabled while a site is down is disabled there when it returns (ORACLE1-2026-010).
   - server - built with go-jose 4.1.9 and sftp 1.13.13.
 minor_changes:
   - config - a new notification target gets a ``queue_dir``, unless you set one or an empty one.

@@ -77,6 +77,7 @@ catalogue:
       - ORACLE1-2026-007
       - ORACLE1-2026-008
       - ORACLE1-2026-009
+      - ORACLE1-2026-010
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
 
@@ -144,6 +145,7 @@ catalogue:
       - ORACLE1-2026-007
       - ORACLE1-2026-008
       - ORACLE1-2026-009
+      - ORACLE1-2026-010
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
 
@@ -533,6 +535,12 @@ advisories:
     aliases: []
     severity: medium
     title: A batch job ignores the permissions of its caller on the bucket
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-010
+    aliases: []
+    severity: medium
+    title: A user or key that is disabled while a linked site is down keeps working there
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
