@@ -540,7 +540,7 @@ advisories:
   - id: ORACLE1-2026-010
     aliases: []
     severity: medium
-    title: A user or key that is disabled while a linked site is down keeps working there
+    title: An account disabled while a linked site is down still works there
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
