@@ -146,7 +146,7 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
     }
     assert "ORACLE1-2026-001" in open_in(role, releases.builds(catalogue, DEFAULT, ["1.2.0"]))
     upstream = releases.builds(catalogue, DEFAULT, [])
-    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 40
+    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 41
 
 
 def test_patches_apply_only_to_releases_built_from_source(role, patch):
@@ -163,7 +163,7 @@ def test_patches_apply_only_to_releases_built_from_source(role, patch):
 def test_user_can_select_bundled_patches_and_add_custom_ones(role, patch):
     catalogue = role["releases"]["catalogue"]
     one = releases.builds(catalogue, DEFAULT, ["SN-2026-020"])
-    assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 39
+    assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 40
     more = releases.builds(catalogue, DEFAULT, ["all", str(patch.parent)])
     assert more["release"] != releases.builds(catalogue, DEFAULT)["release"]
     with pytest.raises(ReleaseError, match="'SN-9' is neither a file nor a patch of RELEASE"):
@@ -174,7 +174,7 @@ def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert plan["problems"] == [] and plan["previous"] == DEFAULT
-    assert sum(line.startswith("fixed") for line in plan["lines"]) == 36
+    assert sum(line.startswith("fixed") for line in plan["lines"]) == 37
     older = f"{DEFAULT}.oracle1.01234567"
     plan = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
     assert plan["problems"] == []
@@ -306,7 +306,7 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, patch):
     found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
     assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
     assert "faults DATA-2, DATA-4, " in found["warnings"][0]
-    assert len(open_in(role, built)) == 39
+    assert len(open_in(role, built)) == 40
 
 
 def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
@@ -317,8 +317,8 @@ def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     running = {"minio1": f"{DEFAULT}.oracle1.d74f2a11"}
     plan = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
     fixed = [line.split()[1] for line in plan["lines"] if line.startswith("fixed")]
-    assert fixed[:9] == [f"ORACLE1-2026-00{number}" for number in range(1, 10)]
-    assert fixed[9:] == [item["id"] for item in faults if item["id"] not in CAUSED_BY_1_2_0]
+    assert fixed[:10] == [f"ORACLE1-2026-{number:03}" for number in range(1, 11)]
+    assert fixed[10:] == [item["id"] for item in faults if item["id"] not in CAUSED_BY_1_2_0]
 
 
 def test_faults_of_our_own_patches_are_listed_only_for_the_set_that_has_them(role):
