@@ -24,7 +24,7 @@ import threading
 from collections import defaultdict
 from pathlib import Path
 from typing import Any
-from urllib.parse import parse_qsl, urlsplit
+from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from tests.support import ROOT
 
@@ -261,7 +261,7 @@ class Awx(http.server.ThreadingHTTPServer):
 
         Supports `order_by=-id`.
         """
-        newest, size = query.pop("order_by", "") == "-id", int(query.pop("page_size", 25))
+        newest = query.pop("order_by", "") == "-id"
 
         def fits(item: dict[str, Any], name: str, wanted: str) -> bool:
             field, _, rest = name.partition("__")
@@ -283,7 +283,7 @@ class Awx(http.server.ThreadingHTTPServer):
             for item in self.items[name].values()
             if all(fits(item, *wanted) for wanted in query.items())
         ]
-        return sorted(found, key=lambda item: item["id"], reverse=newest)[:size]
+        return sorted(found, key=lambda item: item["id"], reverse=newest)
 
     def validate(
         self, collection: str, item: dict[str, Any], before: dict[str, Any] | None
@@ -594,8 +594,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if collection == "workflow_approval_templates":
             raise Refused(404, "Not found.")
         if self.command == "GET":
+            page = int(query.pop("page", 1))
+            following = f"{server.api}{collection}/?{urlencode({**query, 'page': page + 1})}"
+            size = int(query.pop("page_size", 25))
             found = server.found(collection, query)
-            return 200, {"count": len(found), "next": None, "results": found}
+            return 200, {
+                "count": len(found),
+                "next": following if len(found) > page * size else None,
+                "results": found[(page - 1) * size : page * size],
+            }
         if collection == "inventories":
             data["kind"] = data["kind"] or ""
         server.validate(collection, data, None)
