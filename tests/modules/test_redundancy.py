@@ -131,11 +131,11 @@ def test_heal_playbook_repairs_objects_and_reports_those_it_cannot_check(tmp_pat
         done = play(server, "heal", "--skip-tags", "verify", "-e", f"minio_heal_report={report}")
         assert done.returncode == 0, done.stdout + done.stderr
         found = json.loads(report.read_text())
-        assert [path.exists() for path in (*lost, settings)] == [True, patched, True]
+        assert [path.exists() for path in (*lost, settings)] == [True, is_patched, True]
         assert [(item["bucket"], item["healed"]) for item in found["buckets"]] == [
-            ("data", 1 + patched)
+            ("data", 1 + is_patched)
         ]
-        assert found["not_checked"].get("hidden_objects") == (None if patched else ["data/a/b"])
+        assert found["not_checked"].get("hidden_objects") == (None if is_patched else ["data/a/b"])
         status = play(server, "status")
         assert status.returncode == 0, status.stdout
-        assert ("No repair is pending" if patched else "not tracked") in status.stdout
+        assert ("No repair is pending" if is_patched else "not tracked") in status.stdout
