@@ -556,9 +556,8 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
     # A new Prometheus has too few samples for the charts.
     until("charts", lambda: execute("report", given, False) and path.read_text().count("<svg") >= 6)
     path.unlink()
-    # Ignore warnings in the module's result: Ansible collects them per process, so they can come from other tests.
     done = execute("report", given, False)
-    assert set(done) <= {"changed", "file", "invocation", "warnings"} and (
+    assert set(done) <= {"changed", "file", "invocation"} and (
         done["changed"],
         done["file"],
     ) == (True, str(path))

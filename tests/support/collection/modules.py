@@ -33,6 +33,8 @@ def execute(
         # Make module warnings go to the result. If an earlier test imported Ansible's controller
         # code, they would go to the controller's display instead.
         patch.setattr("ansible.module_utils._internal.is_controller", False)
+        # Ansible collects them per process, so a result would have those of earlier runs.
+        patch.setattr("ansible.module_utils.common.warnings._global_warnings", {})
         # Only the controller rejects text that is not UTF-8, but Ansible caches that per process.
         patch.setattr(
             "ansible.module_utils._internal._json._profiles._string_encoding_check_enabled",
