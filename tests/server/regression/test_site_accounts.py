@@ -52,3 +52,6 @@ def test_each_site_gets_the_accounts_that_were_added_or_disabled_without_it(node
         # The wait of docs/replication.md#revoke-access.
         eventually(lambda: accepted(nodes) == accepted(site) == valid, 180)
         assert (accepted(nodes) ^ valid, accepted(site) ^ valid) == (set(), set())
+        for side in (nodes, site):
+            refusals = (side.request(1, "GET", "/probe", keys=(name, SECRET)) for name in disabled)
+            assert {answer.one("Code") for answer in refusals} == {"InvalidAccessKeyId"}
