@@ -21,6 +21,7 @@ from typing import Any
 import bcrypt
 import pytest
 import requests
+import urllib3
 
 from tests.modules.browser import Browser, chromium
 from tests.modules.test_dashboards import NODES, scraping
@@ -128,6 +129,16 @@ def session(console: str, name: str, password: str) -> requests.Session:
     until("the console", lambda: listens(console.removeprefix("http://")))
     until("the login", lambda: web.post(f"{console}/api/v1/login", json=login, timeout=60).ok)
     return web
+
+
+def test_login_limit_counts_passwords_and_not_views_of_the_login_page(site: Site) -> None:
+    session(site.console, *ROOT_USER)
+    url, wrong = f"{site.console}/api/v1/login", {"accessKey": "reader", "secretKey": "mistyped"}
+    # A client address of its own leaves the other tests their logins.
+    with urllib3.PoolManager(source_address=("127.0.0.2", 0), retries=False, timeout=60) as web:
+        assert {web.request("GET", url).status for _ in range(30)} == {200}
+        statuses = [web.request("POST", url, json=wrong).status for _ in range(30)]
+    assert statuses[:10] == [401] * 10 and 429 in statuses
 
 
 def test_administrator_creates_a_user_whose_access_key_works(browser: Browser, site: Site) -> None:
