@@ -195,3 +195,19 @@ def spelling(count):
 @pytest.mark.parametrize("count", [10, pytest.param(600, marks=pytest.mark.nightly)])
 def test_every_notation_of_policies_tags_and_lifecycle_rules_is_idempotent(converge, server, count):
     spelling(count)(converge, server)
+
+
+@pytest.mark.parametrize(
+    "condition",
+    [
+        {"IpAddress": {"aws:SourceIp": "::ffff:192.0.2.9"}},
+        {"IpAddress": {"aws:SourceIp": ["::ffff:c000:209/120", "192.0.2.0/24"]}},
+        {"IpAddress": {"aws:SourceIp": ["::ffff:0:0/96", "::ffff:0:0/95", "::192.0.2.9"]}},
+        {"DateGreaterThan": {"aws:CurrentTime": "0001-01-01T00:00:00Z"}},
+    ],
+    ids=str,
+)
+def test_conditions_that_the_random_search_rarely_finds_are_idempotent(converge, server, condition):
+    allowed = {"Effect": "Allow", "Action": "s3:ListBucket", "Resource": "arn:aws:s3:::a"}
+    document = {"Statement": [{**allowed, "Condition": condition}]}
+    converge("policy", {"name": server.new("rare"), "policy": document})

@@ -182,13 +182,12 @@ def moment(value: Any) -> str:
         return ""
     try:
         parsed = datetime.fromisoformat(re.sub(r"[zZ]$", "+00:00", re.sub(r"\.\d+", "", written)))
-    except ValueError:
+        parsed = parsed.replace(tzinfo=parsed.tzinfo or timezone.utc).astimezone(timezone.utc)
+    except (ValueError, OverflowError):
         raise NotPossible(
             f"{value!r} is not a timestamp: use the format 2030-01-31T12:00:00Z"
         ) from None
-    if parsed.tzinfo is None:
-        parsed = parsed.replace(tzinfo=timezone.utc)
-    return parsed.astimezone(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+    return parsed.isoformat(timespec="seconds").replace("+00:00", "Z")
 
 
 def policy(document: Mapping[str, Any] | None, principals: bool) -> dict[str, Any]:
@@ -380,9 +379,12 @@ def _number(value: Any) -> str:
 
 def _network(value: Any) -> str:
     try:
-        return str(ipaddress.ip_network(words(value).strip(), strict=False))
+        network = ipaddress.ip_network(words(value).strip(), strict=False)
     except ValueError:
         return words(value)
+    # The server stores ::ffff:192.0.2.0/120 as 192.0.2.0/24.
+    mapped = getattr(network.network_address, "ipv4_mapped", None)
+    return str(network) if mapped is None else f"{mapped}/{network.prefixlen - 96}"
 
 
 def _truth(value: Any) -> str:

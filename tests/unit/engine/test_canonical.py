@@ -139,6 +139,12 @@ TABLE = [
         True,
     ),
     (
+        "IPv4 network in IPv6 notation",
+        policy(statement(Condition={"IpAddress": {"aws:SourceIp": "::ffff:192.0.2.0/120"}})),
+        policy(statement(Condition={"IpAddress": {"aws:SourceIp": ["192.0.2.0/24"]}})),
+        True,
+    ),
+    (
         "CIDR with host bits set",
         policy(statement(Condition={"NotIpAddress": {"aws:SourceIp": "192.0.2.9/24"}})),
         policy(statement(Condition={"NotIpAddress": {"aws:SourceIp": ["192.0.2.0/24"]}})),

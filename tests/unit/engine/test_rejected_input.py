@@ -159,7 +159,14 @@ def test_only_invalid_bucket_tags_are_rejected_each_with_a_reason(tags, why):
 
 @pytest.mark.parametrize(
     ("written", "moment"),
-    [("", ""), ("  ", ""), ("2030-01-31", "2030-01-31T00:00:00Z"), ("31.1.2030", None), (5, None)],
+    [
+        ("", ""),
+        ("  ", ""),
+        ("2030-01-31", "2030-01-31T00:00:00Z"),
+        ("31.1.2030", None),
+        (5, None),
+        ("9999-12-31T23:59:59-05:00", None),
+    ],
 )
 def test_timestamp_must_be_iso_8601_or_empty(written, moment):
     assert (
@@ -252,6 +259,7 @@ RULES = [
     ({"expire_date": "1969-12-31"}, "'1969-12-31' is before 1970"),
     ({"expire_date": "1970-01-01"}, None),
     ({"expire_date": "2030-01-31T01:00:00Z"}, "is not midnight UTC"),
+    ({"expire_date": "9999-12-31T19:00:00-05:00"}, "is not a date"),
     ({"expire_date": "soon"}, "'soon' is not a date"),
     ({"expire_days": 1, "prefix": "a\x00"}, "control characters"),
     ({"id": "a\x1b", "expire_days": 1}, "control characters"),

@@ -135,11 +135,9 @@ def _date(value: Any) -> str:
     written = text(value).strip()
     try:
         parsed = datetime.fromisoformat(re.sub("[zZ]$", "+00:00", re.sub(r"\.0+", "", written)))
-    except ValueError:
+        parsed = parsed.replace(tzinfo=parsed.tzinfo or timezone.utc).astimezone(timezone.utc)
+    except (ValueError, OverflowError):
         raise NotPossible(f"{written!r} is not a date: use the format 2030-01-31") from None
-    if parsed.tzinfo is None:
-        parsed = parsed.replace(tzinfo=timezone.utc)
-    parsed = parsed.astimezone(timezone.utc)
     if parsed.time() != datetime.min.time():
         raise NotPossible(
             f"{written!r} is not midnight UTC, which the server requires: use the format 2030-01-31"
