@@ -9,7 +9,8 @@ minor_changes:
     If you use your own firewall, open it between the monitors and close it to others.
 bugfixes:
   - minio_lb - views of the console's login page do not count against the limit of ten logins a minute.
-  - policy, bucket - conditions work with an IPv4 address in IPv6 notation, and with a year below 1000. A time after the year 9999 in UTC gets an error, not a traceback.
+  - policy, bucket - conditions work with an IPv4 address in IPv6 notation, and with a year below 1000.
+  - modules - a time after the year 9999 in UTC gets an error, not a traceback.
   - server - ``mc tag set`` and the console can tag an object. A request with an unsigned payload got HTTP 500.
   - console - unchanged dialogs keep versioning, anonymous rules, retention and compression as they are.
   - minio_prometheus - ``MinioReplicationBacklog`` could not reach its threshold, and ``MinioVersionSkew`` missed two builds of one release.
