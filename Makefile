@@ -17,7 +17,7 @@ demo-down:  ## Remove everything that `make demo` created
 	@$(PYTHON3) lab/demo.py down
 
 test: lab  ## Run the tests that every change must pass, as CI does: all except those marked `nightly`
-	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python -m tests.run unit+meta binaries \
+	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python -m tests.run docs unit+meta binaries \
 		regression modules clients checker+sanity-short molecule-default+lint+server-short
 
 test-release: tools  ## Run the suites that a release must pass, except those that have passed on today's inputs (hours)
