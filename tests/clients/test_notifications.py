@@ -25,7 +25,15 @@ from tests.support.webhook import Receiver
 def verified(site) -> str:
     """Return what verify.yml says about the remotes of the cluster."""
     client = Client(Connection([site.endpoint], ACCESS_KEY, SECRET_KEY, ca_path=str(site.ca)))
-    return str(remotes.checks(client, client.admin("GET", "info").json()))
+    checks = []
+
+    def passed() -> bool:
+        checks[:] = remotes.checks(client, client.admin("GET", "info").json())
+        return {check["ok"] for check in checks} == {True}
+
+    # A node answers `info` a moment before it has loaded its targets. A failed check has no warnings.
+    assert eventually(passed), checks
+    return str(checks)
 
 
 def test_webhook_configured_in_the_manifest_receives_bucket_events(site, report, tmp_path):
