@@ -33,7 +33,7 @@ LIMITS = {
     "replica_too_slow": {"replication_backlog": 5},
     "tier_hangs": {"ilm_backlog": 5},
 }
-# The server's own delays are not paced, and must stay below the paced wait of an alert.
+# The programs' own delays are not paced, and must stay below the paced wait of an alert.
 SLOWER = (
     # A restart, and the minute of MinioNodeDown.
     "crash_loop",
@@ -42,6 +42,8 @@ SLOWER = (
     "drive_refuses_repairs",
     # Ten seconds until a new drive is formatted, and the minute of MinioQuorumMarginGone.
     "new_drive_heals_slowly",
+    # A minute until Prometheus resends an alert that its reload dropped, and the five of MinioBackupTooOld.
+    TOGETHER[-1][0],
 )
 
 
