@@ -104,7 +104,8 @@ class Server:
         code = "".join((self.folder / path).read_text() for path in tests)
         ours = "|".join(re.findall(r"^func ((?:Test|Fuzz)\w+)\(", code, re.MULTILINE))
         flags = ["-vet=off", "-count=1", f"-exec={ISOLATED}", f"-run=^({ours})$", *test_flags]
-        self._go("test", *flags, *self._packages(tests))
+        # Go's ten minutes are too few at the low priority that `make test` gives these tests.
+        self._go("test", "-timeout=30m", *flags, *self._packages(tests))
 
     def build_with_race_detector(self) -> None:
         module, binary = self.build.module, str(ROOT / "build/minio-race")
