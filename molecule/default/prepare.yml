@@ -7,10 +7,11 @@
     - name: Wait until systemd has booted  # noqa: command-instead-of-module (no module reports the state of the system)
       ansible.builtin.command: systemctl is-system-running --wait
       register: __molecule_system
-      until: __molecule_system.stdout in ['running', 'degraded']
+      # The boot empties /tmp, where the module is unpacked. A module that crashes returns no stdout.
+      until: __molecule_system.stdout | default('') in ['running', 'degraded']
       retries: 30
       delay: 1
-      failed_when: __molecule_system.stdout not in ['running', 'degraded']
+      failed_when: __molecule_system.stdout | default('') not in ['running', 'degraded']
       changed_when: false
 
     - name: Install what the tests need and a public image may lack
