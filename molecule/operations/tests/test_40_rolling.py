@@ -165,7 +165,7 @@ def test_minio_downgrade_is_rejected_by_default_before_any_change():
     assert {running(node) for node in NODES} == {NEW}
 
 
-def test_release_that_fails_to_start_is_rolled_back_without_failed_requests(cluster):
+def test_release_that_fails_to_start_is_rolled_back_under_load(cluster):
     with (
         refusing("minio2", f"readlink /usr/local/bin/minio | grep -q {OLD}"),
         clients(cluster) as load,
@@ -178,7 +178,7 @@ def test_release_that_fails_to_start_is_rolled_back_without_failed_requests(clus
     unnoticed(load, other_release=True)
 
 
-def test_downgrade_causes_no_failed_requests(cluster):
+def test_downgrade_works_under_load(cluster):
     """The scenario `full` tests the upgrade, and `default` the rolling restart."""
     with clients(cluster) as load:
         succeeds(
