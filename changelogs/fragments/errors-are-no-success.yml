@@ -18,6 +18,8 @@ bugfixes:
   - server - decommission and rebalance remove an object only when each drive of the target has it.
   - server - after another build has run, a node compares all objects instead of trusting its journal (DATA-75).
   - server - the repair of a bucket is retried until a full drive has created it (DATA-87).
+  - server - each new drive is healed, also if it comes seconds after another one, or if the node crashes during its format (DATA-88).
+    ``replace_node.yml`` could wait in vain for a host with several drives.
   - server - locked versions, and buckets that looked empty, survive hosts that ran from old snapshots (DATA-76, DATA-77).
   - server - events in a ``queue_dir`` survive stops, crashes and power losses. No target, refused event or damaged file blocks others (DATA-78, DATA-79).
   - server - ``s3cmd cp``, minio-js and exclusive writes of s3fs work with the grants. An expired key can be created with ``If-None-Match``.

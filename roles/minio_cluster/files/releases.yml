@@ -994,3 +994,8 @@ integrity_faults:
     title: A full drive misses a new bucket, and the next lost drive removes it if it is empty
     fixed_in: []
     covered_by: []
+  - id: DATA-88
+    severity: high
+    title: A new drive is formatted, but not healed
+    fixed_in: []
+    covered_by: []
