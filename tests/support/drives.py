@@ -81,6 +81,12 @@ def missed(nodes: Nodes, path: str, *absent: int) -> Iterator[None]:
                 Path(saved, str(node)).rename(nodes.file(node, path))
 
 
+def empty(drive: Path) -> None:
+    """Move everything off a drive, as if it were swapped for a new one."""
+    for entry in sorted(drive.iterdir()):
+        entry.rename(f"{drive}-old-{entry.name}")
+
+
 def data_directories(folder: Path) -> list[Path]:
     """Return the data directory of each version of an object. For a small object, stored inside its xl.meta, that directory does not exist."""
     names = re.findall(rb"(?s)DDir\xc4\x10(.{16})", (folder / "xl.meta").read_bytes())

@@ -6,33 +6,30 @@
 from __future__ import annotations
 
 import time
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 
-from tests.support.drives import injected
+from tests.support.drives import empty, injected
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
 from tests.support.s3 import must
 from tests.support.waiting import eventually, until
 
-pytestmark = pytest.mark.nightly
 TRACKER = ".minio.sys/buckets/.healing.bin"
 LAYOUT = {"pools": 2, "environment": NO_SCANNER}
 
 
 def fill(nodes: Nodes, drive: Path) -> list[Path]:
-    """Write objects until the drive has five. Return their files."""
+    """Write objects, which spread over the pools. Return their files on this drive."""
     bucket = nodes.bucket()
-    while len(files := list(drive.glob(f"{bucket[1:]}/*/xl.meta"))) < 5:
-        must(nodes.put(1, f"{bucket}/{time.monotonic_ns()}", b"content"))
+    for number in range(40):
+        must(nodes.put(1, f"{bucket}/{number}", b"content"))
     nodes.await_repairs()
+    files = list(drive.glob(f"{bucket[1:]}/*/xl.meta"))
+    assert files
     return files
-
-
-def empty(drive: Path) -> None:
-    for entry in sorted(drive.iterdir()):
-        entry.rename(f"{drive}-old-{entry.name}")
 
 
 def assert_healed(nodes: Nodes, drive: Path, files: list[Path]) -> None:
@@ -44,6 +41,7 @@ def assert_healed(nodes: Nodes, drive: Path, files: list[Path]) -> None:
     nodes.await_repairs()
 
 
+@pytest.mark.nightly
 @fixed_by("heal-every-new-drive", fails_on="1.3.0", **LAYOUT)
 def test_drive_that_is_replaced_just_after_another_one_is_healed(nodes: Nodes) -> None:
     """The server formats all empty drives 10 seconds after its start, and looks for further ones after 15."""
@@ -70,13 +68,23 @@ def test_drive_is_healed_after_a_crash_during_its_format(nodes: Nodes) -> None:
     assert_healed(nodes, drive, files)
 
 
+@pytest.mark.nightly
+@pytest.mark.parametrize("journal_fails", [False, True])
 @fixed_by("heal-every-new-drive", **LAYOUT)
-def test_drive_is_filled_after_a_crash_has_truncated_its_tracker(nodes: Nodes) -> None:
+def test_drive_is_filled_after_a_crash_has_truncated_its_tracker(
+    nodes: Nodes, journal_fails: bool
+) -> None:
     drive = nodes.drive(3, pool=2)
     files, tracker = fill(nodes, drive), drive / TRACKER
-    empty(drive)
-    until("the heal's buckets", lambda: tracker.exists() and b"probe" in tracker.read_bytes(), 90)
-    nodes.kill(3)
+    journals = [
+        nodes.drive(3, pool=pool) / ".minio.sys/repair" / name
+        for pool in (1, 2)
+        for name in ("journal", "journal.new")
+    ]
+    with injected(nodes, 3, "openat:error=EIO", *journals) if journal_fails else nullcontext():
+        empty(drive)
+        until("the heal", lambda: tracker.exists() and b"probe" in tracker.read_bytes(), 90)
+        nodes.kill(3)
     tracker.write_bytes(b"")
     for file in files:
         file.unlink(missing_ok=True)

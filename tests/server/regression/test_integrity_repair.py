@@ -14,7 +14,7 @@ from collections.abc import Iterable
 import pytest
 
 from tests.support.builds import unpatched
-from tests.support.drives import data_directories, differing, injected, missed
+from tests.support.drives import data_directories, differing, empty, injected, missed
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.s3 import must
@@ -32,8 +32,7 @@ def hot_swap_drive_of_node_3(nodes: Nodes) -> str:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, b"content"))
     nodes.await_repairs()
-    for entry in nodes.drive(3).iterdir():
-        entry.rename(nodes.directory / f"old-{entry.name}")
+    empty(nodes.drive(3))
     until("the heal of the drive", nodes.file(3, f"{key}/xl.meta").exists, 120)
     return key
 
