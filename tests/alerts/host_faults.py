@@ -94,7 +94,7 @@ def backup_fails(monitor, _nodes):
 
 def backups_stop(monitor, _nodes):
     assert not _backup(monitor, 2)
-    yield ["successful backup of oracle1 on minio2"]
+    yield ["No successful backup of oracle1 on minio2 in the last 0.01 hours"]
 
 
 def drift_and_no_further_check(monitor, nodes):
