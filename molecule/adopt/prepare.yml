@@ -6,6 +6,12 @@
   connection: local
   gather_facts: true
   tasks:
+    - name: Delete the inventories of an aborted run
+      ansible.builtin.file:
+        path: "{{ lookup('ansible.builtin.env', 'MOLECULE_EPHEMERAL_DIRECTORY', default=undef()) }}/{{ item }}"
+        state: absent
+      loop: [containers, single, hand, role]
+
     - name: Build the binary unless it is cached
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server

@@ -75,6 +75,8 @@ class Migration:
 
     def adopt(self) -> None:
         self.manifest = runner(self.old)("manifest_info", {})["manifest"]
+        stored = Path(self.old.directory, "drive1/.minio.sys/format.json")
+        self.deployment = json.loads(stored.read_text())["id"]
 
     def on(self, step: str, command: str) -> None:
         task = {"ansible.builtin.shell": command, "when": f"minio_move_step == '{step}'"}
@@ -83,12 +85,12 @@ class Migration:
     def _host(self, number: int) -> dict[str, Any]:
         drive = self.folder / f"new/drive{number}"
         drive.mkdir(parents=True, exist_ok=True)
-        held = {"deployment_id": "old"} if any(drive.iterdir()) else None
+        held = {"deployment_id": self.deployment} if any(drive.iterdir()) else None
         return {
             "minio_server_drives": [{"path": str(drive)}],
             "minio_move_from": {
                 "host": "localhost",
-                "deployment": "old",
+                "deployment": self.deployment,
                 "kept_by": {"kind": "podman", "name": "old"},
                 "drives": {str(drive): f"{self.old.directory}/drive{number}"},
             },
@@ -228,6 +230,12 @@ def test_stale_manifest_stops_the_cutover_before_the_pause(
 
 def test_missing_task_file_is_reported_before_the_copy(migration: Migration) -> None:
     migration.play("move", "minio_move_tasks is typo.yml", minio_move_tasks="typo.yml")
+    assert not list(migration.folder.glob("new/*/*"))
+
+
+def test_inventory_of_another_cluster_is_rejected_before_the_copy(migration: Migration) -> None:
+    found, migration.deployment = migration.deployment, "another"
+    migration.play("move", f"has drives of the deployment {found}")
     assert not list(migration.folder.glob("new/*/*"))
 
 

@@ -55,6 +55,18 @@
       Nothing was copied. If clients use the old cluster, run `touch {{ __minio_move_waiting }}` on each new host: the next run then replaces all
       data on the new drives. If clients use the new cluster, stop the old servers.
 
+- name: move | Reject a source that is not the adopted cluster
+  ansible.builtin.assert:
+    that: __minio_move_others | length == 0
+    quiet: true
+    fail_msg: >-
+      minio_move_from.deployment is {{ minio_move_from.deployment }}, but the old server on {{ minio_move_from.host }} has drives of the deployment
+      {{ __minio_move_others | join(', ') }}. Nothing was copied. Correct minio_move_from, or generate a new inventory with playbooks/adopt.yml.
+  vars:
+    __minio_move_others: >-
+      {{ __minio_move_in_use | map(attribute='1.format_json') | select | map(attribute='deployment_id')
+      | reject('eq', minio_move_from.deployment) | unique | list }}
+
 - name: move | Check the paths in the settings
   ansible.builtin.include_tasks: move/check_paths.yml
   when:
