@@ -60,6 +60,11 @@ def libraries() -> Path:
     return target
 
 
+def containers(*options: str) -> set[str]:
+    listing = ["docker", "ps", "--all", "--quiet", "--no-trunc", *options]
+    return set(subprocess.check_output(listing, text=True).split())
+
+
 @contextlib.contextmanager
 def watched_processes() -> Iterator[set[str]]:
     """Watch all processes of the controller and the test hosts, and collect the names of secrets seen in their arguments or environment.
@@ -68,11 +73,18 @@ def watched_processes() -> Iterator[set[str]]:
     """
     found: set[str] = set()
     over = threading.Event()
+    own = containers("--filter", f"network=oracle1-molecule-{SCENARIO}")
+    assert len(own) >= len(NODES)
+    # Other scenarios on this machine use the same secrets.
+    others = containers() - own
 
     def look() -> None:
         while not over.is_set():
             for process in Path("/proc").glob("[0-9]*"):
                 with contextlib.suppress(OSError):
+                    groups = (process / "cgroup").read_text()
+                    if any(other in groups for other in others):
+                        continue
                     arguments = (process / "cmdline").read_bytes()
                     server = arguments.startswith(b"/usr/local/bin/minio\0")
                     text = (
