@@ -27,4 +27,4 @@ bugfixes:
   - console - unchanged dialogs keep a Deny, a token, a tag filter and a quota. A new password leaves a user disabled (DATA-83).
   - console - a bucket's users are right, and event and replication rules can be deleted.
   - minio_prometheus - ``MinioBackupTooOld`` reported an age of decades if no backup had ever succeeded.
-  - move.yml rejects an old server whose deployment ID differs from the inventory, before it copies.
+  - move.yml rejects a running old server whose deployment ID differs from the inventory, before it copies.
