@@ -18,6 +18,8 @@ bugfixes:
   - server - decommission and rebalance remove an object only when each drive of the target has it.
   - server - after another build has run, a node compares all objects instead of trusting its journal (DATA-75).
   - server - the repair of a bucket is retried until a full drive has created it (DATA-87).
+  - server - a node that was cut off rejects deleted and disabled users, also if another node fails before the repair (DATA-89).
+    It also drops the detached policy of an LDAP user.
   - server - each new drive is healed, also if it comes seconds after another one, or if the node crashes during its format (DATA-88).
     ``replace_node.yml`` could wait in vain for a host with several drives.
   - server - locked versions, and buckets that looked empty, survive hosts that ran from old snapshots (DATA-76, DATA-77).

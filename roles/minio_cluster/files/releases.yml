@@ -999,3 +999,8 @@ integrity_faults:
     title: A new drive is formatted, but not healed
     fixed_in: []
     covered_by: []
+  - id: DATA-89
+    severity: high
+    title: A node that missed a change of accounts keeps deleted users and detached policies
+    fixed_in: []
+    covered_by: []

@@ -43,13 +43,3 @@ func (ahs *allHealState) queueIfUnhealed(ctx context.Context, endpoint Endpoint)
 		ahs.pushHealLocalDisks(endpoint)
 	}
 }
-
-// persist makes the queue survive a crash. If the journal fails, the marker in the cluster does that.
-func (q *repairQueue) persist() {
-	if q == nil {
-		return
-	}
-	if sequence := q.journal.compact(); !q.journal.await(sequence) {
-		q.journal.marker.set(sequence)
-	}
-}

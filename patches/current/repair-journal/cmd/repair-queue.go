@@ -185,6 +185,16 @@ func (q *repairQueue) compact() {
 	}
 }
 
+// persist makes the queue survive a crash. If the journal fails, the marker in the cluster does that.
+func (q *repairQueue) persist() {
+	if q == nil {
+		return
+	}
+	if sequence := q.journal.compact(); !q.journal.await(sequence) {
+		q.journal.marker.set(sequence)
+	}
+}
+
 // entry finds or adds the key's entry. The caller holds mu, as for setState, miss and release.
 func (q *repairQueue) entry(key repairKey, found bool) *repairEntry {
 	entry := q.entries[key]

@@ -133,7 +133,7 @@ func (b *replicationBacklog) search(bucket string) {
 	b.mu.Lock()
 	b.bucket(bucket).startSearch(time.Now())
 	b.mu.Unlock()
-	globalRepairs.compact()
+	globalRepairs.persist()
 }
 
 // announce notes a change of the drives. It returns the function that ends it, or nil.

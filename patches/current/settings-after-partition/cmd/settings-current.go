@@ -46,13 +46,13 @@ func await(started *atomic.Bool) bool {
 	return started.Load()
 }
 
-// awaitSettings is false for an admin request that would still find no accounts, or default settings.
+// awaitSettings is false for an admin request that would miss accounts, or find default settings.
 func awaitSettings(r *http.Request) bool {
 	switch {
 	case iamStarted.Load():
-		return true
+		return !asksAboutUndecided(r)
 	case aboutAccounts.MatchString(r.URL.Path):
-		return await(&iamStarted)
+		return await(&iamStarted) && !asksAboutUndecided(r)
 	default:
 		return !aboutConfig.MatchString(r.URL.Path) || await(&configStarted)
 	}

@@ -306,7 +306,8 @@ func replaceLostPoolMeta(ctx context.Context, from, to *erasureSets) error {
 	return saveConfigWithOpts(held.Context(), to, poolMetaName, content, ObjectOptions{NoLock: true, MaxParity: true})
 }
 
-// accountsLoadKey marks the context of a load of all accounts. Its value is true for the first load.
+// accountsLoadKey marks the context of a load of all accounts. Its value says whether the load
+// accepts undecided files. An export does not.
 type accountsLoadKey struct{}
 
 // readConfigWithMetadata reads one of the server's own files, and restores it if that is needed and safe.
@@ -324,23 +325,31 @@ func readConfigWithMetadata(ctx context.Context, store objectIO, name string, op
 			newest = found
 		}
 	}
-	firstLoad, loading := ctx.Value(accountsLoadKey{}).(bool)
+	acceptsUndecided, loading := ctx.Value(accountsLoadKey{}).(bool)
 	switch {
+	case worst == settingsAsRead && isErrReadQuorum(err) && strings.HasPrefix(name, iamConfigPrefix):
+		return nil, info, errConfigNotFound // A drive has recorded the deletion.
 	case worst == settingsAsRead || worst == settingsOffline && err != errConfigNotFound:
 		return content, info, err
 	case worst == settingsRestorable:
 		return readStoredConfig(ctx, store, name, opts)
 	case worst == settingsUsable && wholeCopy(newest) != nil:
 		return readWholeCopy(name, newest)
-	case (worst == settingsLost || worst == settingsUndecided && firstLoad) && strings.HasPrefix(name, iamConfigPoliciesPrefix):
+	case worst == settingsLost && strings.HasPrefix(name, iamConfigPoliciesPrefix):
 		storageLogOnceIf(ctx, fmt.Errorf("the policy %s cannot be read, and denies everything meanwhile", name), name)
 		suspectSettings.Store(name, nil)
 		return nil, info, errRecordUnreadable
 	case worst == settingsUndecided && name == getIAMFormatFilePath():
 		return nil, info, errConfigNotFound
-	case worst == settingsUndecided && firstLoad:
-		// One account must not keep the others from loading. A later load fails, and keeps what is in memory.
-		return nil, info, errRecordUnreadable
+	case worst == settingsUndecided && acceptsUndecided:
+		// The first read may only have lost a drive half-way.
+		if content, info, err = readStoredConfig(ctx, store, name, opts); err == nil || err == errConfigNotFound {
+			return content, info, err
+		}
+		if wholeCopy(newest) != nil {
+			content, _, _ = readWholeCopy(name, newest)
+		}
+		return content, info, errRecordUndecided
 	case worst == settingsLost && (name == poolMetaName || name == rebalMetaName || name == getIAMFormatFilePath()):
 		storageLogOnceIf(ctx, fmt.Errorf("the settings file %s is lost and starts empty: check the state of any decommission or rebalance", name), name)
 		return nil, info, errConfigNotFound

@@ -37,7 +37,7 @@ func isStorableName(name string) bool {
 	return IsValidObjectName(name) && !slices.ContainsFunc(strings.Split(name, SlashSeparator), func(segment string) bool { return len(segment) > 255 })
 }
 
-// readRecord returns errRecordUnreadable if a retry would not help.
+// readRecord returns errRecordUnreadable if a load must go on without the file.
 func (iamOS *IAMObjectStore) readRecord(ctx context.Context, name string, parse func([]byte) error) (ObjectInfo, error) {
 	if !isStorableName(name) {
 		return ObjectInfo{}, errConfigNotFound
@@ -59,6 +59,9 @@ func (iamOS *IAMObjectStore) readRecord(ctx context.Context, name string, parse 
 		unreadableRecords.CompareAndSwap(name, false, true) // Requests do not see its content yet.
 	case err == nil || err == errConfigNotFound:
 		unreadableRecords.Delete(name)
+	case err == errRecordUndecided:
+		noteUndecided(ctx, name, content)
+		return info, errRecordUnreadable
 	case err == errRecordUnreadable:
 		unreadableRecords.Store(name, false)
 		storageLogOnceIf(ctx, fmt.Errorf("%s cannot be read: %v", name, err), "record-"+name)
