@@ -32,6 +32,8 @@ def hot_swap_drive_of_node_3(nodes: Nodes) -> str:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, b"content"))
     nodes.await_repairs()
+    # Unpatched MinIO does not report its repairs. One of pool.bin can follow a second after the start.
+    time.sleep(4)
     empty(nodes.drive(3))
     until("the heal of the drive", nodes.file(3, f"{key}/xl.meta").exists, 120)
     return key
