@@ -25,6 +25,7 @@ import yaml
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node.outages import QUIET
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 from tests.support import ROOT
@@ -433,11 +434,24 @@ def test_failed_cutover_returns_to_the_old_cluster(containers):
             f"mkdir -p {folder}; cat > {folder}/broken.conf",
             stdin="[Service]\nExecStartPre=/bin/false\n",
         )
-    with overwriting(containers) as written:
+    with (
+        Load(containers.endpoint, *containers.root, retries=True, read_timeout=300) as load,
+        overwriting(containers) as written,
+    ):
         run = play("move", "-i", str(containers.folder), "-e", json.dumps(given))
+        time.sleep(QUIET)
     for node in NODES:
         ssh(node, "sh", "-c", f"rm {folder}/broken.conf; systemctl daemon-reload")
     assert run.status != 0 and "The old cluster serves again" in run.text, run.text[-3000:]
+    # Only some starts miss a drive, so the clients alone would not always notice an early resume.
+    names = ssh("old", "podman", "ps", "--quiet").stdout.split()
+    started = ssh("old", "podman", "inspect", "--format={{.State.StartedAt.Unix}}", *names).stdout
+    resumed = ssh("old", "stat", "-Lc%Y", "/etc/nginx/sites-enabled/default").stdout
+    assert [int(resumed) - int(start) > QUIET for start in started.split()] == [True] * 3
+    assert "...ignoring" not in run.text.partition("Wait for the old server's process")[2]
+    report = load.report()
+    assert report.problems(failed=None) == [], str(report)
+    load.remove()
     check_overwrites(containers, written)
     assert containers.everything(containers.root) == before
 

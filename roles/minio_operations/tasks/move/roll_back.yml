@@ -30,6 +30,24 @@
       podman: [podman, start]
       systemd: [systemctl, enable, --now, --no-block]
 
+- name: move | roll_back | Wait for the old server's process
+  oracle1.minio.running_servers_info:
+  delegate_to: "{{ minio_move_from.host }}"
+  register: __minio_move_old
+  until: __minio_move_written | length > 0
+  retries: 12
+  delay: 5
+  # Clients must be resumed even if a server does not start.
+  ignore_errors: true
+  no_log: true
+  when: minio_move_from.kept_by.kind | length > 0
+
+- name: move | roll_back | Wait for the old servers to connect all drives
+  # An unpatched server retries a peer's drive only every 15 seconds. Until then it passes health checks, but misses objects and ignores deletes.
+  # The servers cannot be asked, because their only known address may be the paused load balancer. The other 15 seconds are for their start.
+  ansible.builtin.pause:
+    seconds: 30
+
 - name: move | roll_back | Run the rollback step of minio_move_tasks
   ansible.builtin.include_tasks: "{{ __minio_move_tasks }}"
   vars:
