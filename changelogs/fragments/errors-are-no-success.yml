@@ -13,6 +13,7 @@ minor_changes:
   - server - a download delays a write of its key by five seconds at most. A download of several parts can then break off.
   - server - repairs fetch no deletion records, and apply many missed deletes of versions in one write.
 bugfixes:
+  - heal - on an unpatched build, the repair of bucket settings reports a node that is still starting, instead of skipping it.
   - server - a repair or heal is done only if each part was checked, and an unreadable shard is rewritten (DATA-73, DATA-74).
     Run a deep ``heal.yml`` after the update.
   - server - decommission and rebalance remove an object only when each drive of the target has it.

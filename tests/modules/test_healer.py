@@ -160,6 +160,8 @@ def test_nodes_that_started_with_default_bucket_settings_load_the_real_ones(node
     for node in restarted:
         nodes.kill(node)
         nodes.start(node)
+        # A node takes writes while it still loads the settings of its buckets.
+        until("loaded settings", lambda: all(peer.cluster().status == 200 for peer in peers), 60)
         assert nodes.get(node, bucket, versioning="").one("Status") == ""
     for copy in copies:
         copy.with_name("hidden").rename(copy)
@@ -169,6 +171,22 @@ def test_nodes_that_started_with_default_bucket_settings_load_the_real_ones(node
         assert nodes.get(node, bucket, versioning="").one("Status") == "Enabled"
         assert nodes.get(node, bucket, tagging="").one("Value") == "ocr"
     assert bucket_settings.repair(peers, ROOT_USER) == ([], [])
+
+
+def test_node_that_still_loads_its_bucket_settings_is_reported(tmp_path):
+    with Nodes(tmp_path, executable=unpatched()) as nodes:
+        peers = [Node(url(nodes, node)) for node in nodes.all]
+        for _attempt in range(10):
+            # Each bucket makes the start longer.
+            for _number in range(100):
+                nodes.bucket()
+            nodes.kill(3)
+            nodes.start(3)
+            problems = bucket_settings.repair(peers, ROOT_USER)[1]
+            if peers[2].cluster().status == 503:
+                break
+        assert f"{peers[2].netloc} is not ready" in "".join(problems)
+        until("a comparison", lambda: not bucket_settings.repair(peers, ROOT_USER)[1], 60)
 
 
 def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(nodes):

@@ -86,6 +86,14 @@ def _repair(
     sizes, sets = (info["backend"][name] for name in ("totalDrivesPerSet", "totalSets"))
     if drives < sum(size * count for size, count in zip(sizes, sets)):
         raise Problem("a drive is offline", attempt="compare the bucket settings")
+    # A node that still loads its settings has online drives, and may have loaded the defaults.
+    members = {server["endpoint"] for server in info["servers"]}
+    for node in nodes:
+        if node not in serving and node.netloc in members:
+            raise Problem(
+                f"{node.netloc} is not ready; retry when it has started",
+                attempt="compare the bucket settings",
+            )
     repaired, failed = [], {}
     blank = [_without_settings(node, account) for node in serving]
     on_some_nodes = {bucket for buckets in blank for bucket in buckets ^ blank[0]}
