@@ -347,3 +347,20 @@ def test_drive_that_changes_after_the_last_copy_rolls_the_cutover_back(
     )
     assert "data/late" in migration.play("move", "ROLLED BACK. ", minio_move_switch=True)
     assert len(list(migration.folder.glob("*.moving"))) == 2
+
+
+@pytest.mark.parametrize("peers_serve", [True, False], ids=["peers serve", "no known endpoint"])
+def test_rollback_names_old_servers_that_do_not_start(
+    migration: Migration, other_server: Server, peers_serve: bool
+) -> None:
+    """The stand-in for podman starts nothing. Another server responds in place of the peers."""
+    service = "ansible_collections/oracle1/minio/roles/minio_server/tasks/service.yml"
+    (migration.folder / service).write_text("- ansible.builtin.fail:")
+    output = migration.play(
+        "move",
+        "These old servers did not start: old on localhost, old on localhost. Read",
+        minio_move_switch=True,
+        minio_move_skip_checks="manifest",
+        minio_adopt_endpoint=other_server.url if peers_serve else "",
+    )
+    assert ("The old cluster serves again" in output) == peers_serve

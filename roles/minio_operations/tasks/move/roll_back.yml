@@ -78,4 +78,8 @@
     msg: >-
       ROLLED BACK. The cutover failed for the reason above. {{ 'The old cluster serves again, with all its data.' if __minio_move_back is not failed
       else 'The old data is intact, but the old cluster does not answer: check its servers, and undo the pause step of minio_move_tasks.' }}
+      {% if __minio_move_down %}These old servers did not start: {% for old in __minio_move_down %}{{ old.kept_by.name }} on
+      {{ old.host }}{{ '.' if loop.last else ',' }} {% endfor %}Read their logs, and start them now. {% endif -%}
       Remove the cause, and run the same command again.
+  vars:
+    __minio_move_down: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_old', 'failed') | map(attribute='minio_move_from') }}"
