@@ -189,6 +189,20 @@ def test_node_that_still_loads_its_bucket_settings_is_reported(tmp_path):
         until("a comparison", lambda: not bucket_settings.repair(peers, ROOT_USER)[1], 60)
 
 
+def test_bucket_settings_are_repaired_while_an_updated_node_waits_for_its_peers(tmp_path):
+    with Nodes(tmp_path) as nodes:
+        peers, bucket = [Node(url(nodes, node)) for node in nodes.all], nodes.bucket()
+        nodes.stop(3)
+        nodes.executable = unpatched()
+        nodes.start(3, wait=False)
+        until("the node to respond", lambda: peers[2].live().status == 200)
+        until("a comparison", lambda: bucket_settings.repair(peers, ROOT_USER) == ([], []), 60)
+        (nodes.file(3, f"/.minio.sys/buckets{bucket}/.metadata.bin") / "xl.meta").unlink()
+        assert bucket_settings.repair(peers, ROOT_USER) == ([bucket[1:]], [])
+        assert bucket_settings.repair(peers, ROOT_USER) == ([], [])
+        assert peers[2].cluster().text == "HTTP 503 (offline)"
+
+
 def test_healing_rewrites_bucket_settings_only_if_a_drive_has_an_outdated_copy(nodes):
     changed, untouched = nodes.bucket(), nodes.bucket()
     old, other = (

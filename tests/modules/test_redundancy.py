@@ -73,6 +73,7 @@ def test_rolling_update_to_the_patched_server_heals_the_writes_that_each_node_mi
         paths = miss(nodes, 3, bucket)
         must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
         nodes.start(3)
+        until("the node to serve", lambda: control.all_serve(order(nodes, 1)))
         assert readiness.restore_redundancy(order(nodes, 1), 120) == ""
         nodes.executable = patched()
         for node in nodes.all:

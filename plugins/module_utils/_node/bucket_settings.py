@@ -19,7 +19,7 @@ from collections.abc import Mapping, Sequence
 from xml.etree import ElementTree
 
 from .._api.errors import Problem
-from . import xl_meta
+from . import redundancy, xl_meta
 from .health import Node
 
 FILES = "buckets/*/.metadata.bin/xl.meta"
@@ -68,10 +68,20 @@ def _without_settings(node: Node, account: tuple[str, str]) -> set[str]:
     }
 
 
+def _may_have_defaults(node: Node) -> bool:
+    """Whether a node that is not ready may have loaded default settings.
+
+    A patched node never does. A node that waits for its peers, as in a rolling update, has loaded
+    nothing yet.
+    """
+    live = node.live()
+    return not redundancy.of_server(live) and live.headers.get("x-minio-server-status") != "offline"
+
+
 def _repair(
     nodes: Sequence[Node], account: tuple[str, str], act: bool = True
-) -> tuple[list[str], dict[str, str]]:
-    """Repair outdated bucket settings. Return the repaired buckets, and the errors by bucket.
+) -> tuple[list[str], list[str]]:
+    """Repair outdated bucket settings. Return the repaired buckets, and the error messages.
 
     Raises Problem if the drives cannot be compared.
     """
@@ -86,15 +96,13 @@ def _repair(
     sizes, sets = (info["backend"][name] for name in ("totalDrivesPerSet", "totalSets"))
     if drives < sum(size * count for size, count in zip(sizes, sets)):
         raise Problem("a drive is offline", attempt="compare the bucket settings")
-    # A node that still loads its settings has online drives, and may have loaded the defaults.
     members = {server["endpoint"] for server in info["servers"]}
-    for node in nodes:
-        if node not in serving and node.netloc in members:
-            raise Problem(
-                f"{node.netloc} is not ready; retry when it has started",
-                attempt="compare the bucket settings",
-            )
-    repaired, failed = [], {}
+    repaired = []
+    failed = [
+        f"cannot compare the bucket settings: {node.netloc} is not ready; retry when it has started"
+        for node in nodes
+        if node not in serving and node.netloc in members and _may_have_defaults(node)
+    ]
     blank = [_without_settings(node, account) for node in serving]
     on_some_nodes = {bucket for buckets in blank for bucket in buckets ^ blank[0]}
     for bucket in sorted({*outdated(files, min(sizes)), *on_some_nodes}):
@@ -104,7 +112,7 @@ def _repair(
         informed = [node for node, buckets in zip(serving, blank) if bucket not in buckets]
         reason = _save_again(informed or serving, account, bucket) if act else ""
         if reason:
-            failed[bucket] = reason
+            failed.append(f"bucket {bucket}: {reason}")
         else:
             repaired.append(bucket)
     return repaired, failed
@@ -118,10 +126,9 @@ def repair(
     Returns the repaired buckets and the error messages. If `act` is false, nothing is written.
     """
     try:
-        repaired, failed = _repair(nodes, account, act)
+        return _repair(nodes, account, act)
     except Problem as problem:
         return [], [str(problem)]
-    return repaired, [f"bucket {bucket}: {reason}" for bucket, reason in failed.items()]
 
 
 def _save_again(nodes: Sequence[Node], account: tuple[str, str], bucket: str) -> str:
