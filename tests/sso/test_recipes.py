@@ -22,7 +22,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api import client
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import parts as _manifest
 from tests.modules.test_sso import APPLICATION, applied, assumed, fill, reads_reports_alone
 from tests.support.collection.modules import runner
-from tests.support.network import free_port
+from tests.support.network import free_port, reserve_port
 from tests.support.server import Server, running
 
 from .providers import CLIENT_SECRET, PASSWORD, ROOT, Keycloak, Samba, dn
@@ -65,9 +65,11 @@ def samba(tmp_path_factory) -> Iterator[Samba]:
 
 @pytest.fixture(scope="module")
 def keycloak(tmp_path_factory) -> Iterator[Keycloak]:
-    folder, console = tmp_path_factory.mktemp("keycloak"), f"http://127.0.0.1:{free_port()}"
-    with Keycloak(folder, free_port(), console).running() as started:
-        yield started
+    # The console binds its port only after Keycloak's long start.
+    with reserve_port("127.0.0.1") as held:
+        console = f"http://127.0.0.1:{held.getsockname()[1]}"
+        with Keycloak(tmp_path_factory.mktemp("keycloak"), free_port(), console).running() as up:
+            yield up
 
 
 @pytest.fixture(scope="module")
