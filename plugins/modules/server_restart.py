@@ -31,8 +31,10 @@ options:
         O(heal_timeout), damage from earlier outages is healed first.
       - V(serving) changes nothing. It waits until the node serves requests, sees all nodes and
         drives online, and runs the binary and configuration that are on disk.
+      - V(held) prepares a stop of all nodes. If the server lacks our patches, it freezes the
+        cluster's S3 API, and makes systemd end the server with SIGKILL. Both expire after a minute.
     type: str
-    choices: [started, restarted, spared, serving]
+    choices: [started, restarted, spared, serving, held]
     default: started
   endpoint:
     description: URL of this node's own API, with a host name that matches its certificate.
@@ -205,8 +207,8 @@ action:
   sample: restarted
 reached:
   description:
-    - The state reached, V(serving), V(joined) or V(down). Null in check mode and for
-      O(state=spared).
+    - The state reached, V(serving), V(joined) or V(down). Null in check mode, and for
+      O(state=spared) and O(state=held).
   returned: success
   type: str
   sample: serving
@@ -230,14 +232,20 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import control, process, restart
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    control,
+    hold,
+    process,
+    restart,
+)
 
 
 def arguments() -> dict:
     return {
         "state": {
             "type": "str",
-            "choices": ["started", "restarted", "spared", "serving"],
+            "choices": ["started", "restarted", "spared", "serving", "held"],
             "default": "started",
         },
         "endpoint": {"type": "str", "required": True},
@@ -288,7 +296,9 @@ def run(module: AnsibleModule, params: dict) -> dict:
         disabled = params["state"] == "serving" and unit.running and not unit.enabled
         if disabled and not module.check_mode:
             control.enable(unit)
-        if not module.check_mode:
+        if params["state"] == "held" and not module.check_mode:
+            warning = hold.begin(unit, running_servers.find(), order.node)
+        elif not module.check_mode:
             reached, warning = restart.reach(order, action, unit, params)
     except (control.NotServing, OSError, ValueError) as error:
         text = control.with_log(f"{error}.", order, params["log_lines"])

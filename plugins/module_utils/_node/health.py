@@ -65,7 +65,13 @@ class Answer:
 class Node:
     """A client for one node's API endpoint."""
 
-    def __init__(self, endpoint: str, ca_path: str | None = None, timeout: float = TIMEOUT) -> None:
+    def __init__(
+        self,
+        endpoint: str,
+        ca_path: str | None = None,
+        timeout: float = TIMEOUT,
+        verify: bool = True,
+    ) -> None:
         parts = urlsplit(endpoint)
         if parts.scheme not in ("http", "https") or not parts.hostname:
             raise ValueError(
@@ -75,7 +81,7 @@ class Node:
         self.tls = parts.scheme == "https"
         self.host, self.port = parts.hostname, parts.port or (443 if self.tls else 80)
         self.netloc = parts.netloc
-        self.ca_path, self.timeout = ca_path, timeout
+        self.ca_path, self.timeout, self._verify = ca_path, timeout, verify
         # The region for S3 signatures. If the server uses another region, its error response names
         # that region, and `s3` switches to it.
         self._region = "us-east-1"
@@ -94,6 +100,8 @@ class Node:
                 # Skip the host name check on loopback: no other host can respond there, and CAs do
                 # not issue certificates for it.
                 context.check_hostname = self.host not in ("127.0.0.1", "::1", "localhost")
+                if not self._verify:
+                    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
                 connection = http.client.HTTPSConnection(
                     self.host, self.port, timeout=self.timeout, context=context
                 )
@@ -104,7 +112,7 @@ class Node:
         ends = None
         try:
             connection.connect()
-            if isinstance(connection.sock, ssl.SSLSocket):
+            if isinstance(connection.sock, ssl.SSLSocket) and self._verify:
                 served = connection.sock.getpeercert() or {}
                 ends = ssl.cert_time_to_seconds(str(served["notAfter"]))
             connection.request(method, path, body or None, dict(headers or {}))

@@ -209,10 +209,10 @@ argument_specs:
       __minio_server_action:
         description:
           - The state for M(oracle1.minio.server_restart).
-          - V(spared) waits until the node is safe to stop. V(serving) waits until it is healthy.
+          - V(spared) waits until the node is safe to stop. V(serving) waits until it is healthy. V(held) precedes a stop of all nodes.
         type: str
         required: true
-        choices: [started, spared, restarted, serving]
+        choices: [started, spared, held, restarted, serving]
       __minio_server_round:
         description: The step of the rolling restart that this call belongs to.
         type: dict

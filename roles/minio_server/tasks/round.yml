@@ -89,6 +89,16 @@
     - minio_server_reboot | bool
   any_errors_fatal: true
 
+# The hold freezes every node, and only its restart unfreezes a node.
+- name: round | Hold the clients that bypass the load balancers
+  ansible.builtin.import_tasks: node.yml
+  vars:
+    __minio_server_action: held
+  when:
+    - __minio_server_round.kind == 'together'
+    - __minio_nodes | difference(__minio_server_round.nodes) | length == 0
+    - __minio_nodes | length > 1
+
 - name: round | Start or restart the node
   ansible.builtin.import_tasks: node.yml
   vars:

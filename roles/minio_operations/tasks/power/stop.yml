@@ -31,6 +31,16 @@
     __minio_server_again: true
     __minio_server_round: {nodes: "{{ __minio_power_guarded }}"}
 
+- name: power | stop | Hold the clients that bypass the load balancers
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_server
+    tasks_from: node
+  vars:
+    __minio_server_action: held
+  when:
+    - __minio_nodes | difference(ansible_play_hosts) | length == 0
+    - __minio_nodes | length > 1
+
 - name: power | stop | Stop MinIO and write the marker that keeps it stopped after a reboot
   oracle1.minio.host:
     files:

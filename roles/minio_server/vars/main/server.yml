@@ -148,6 +148,7 @@ __minio_server_kernel_files:
 __minio_server_verbs:
   started: Start MinIO if it is stopped
   spared: Wait until the node is safe to stop
+  held: Hold the requests of direct clients if the server is unpatched
   restarted: Restart MinIO once the node is safe to stop
   serving: Wait until MinIO is healthy and sees all drives
 
