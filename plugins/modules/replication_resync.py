@@ -30,6 +30,9 @@ options:
     description:
       - V(start) starts a resync for every target that has none running.
       - V(complete) skips targets whose last resync has finished, unless they lack objects.
+      - With O(wait) and without O(buckets), V(complete) first finishes the initial sync of each
+        replicated site in O(targets). It copies the users and service accounts that the site lacks,
+        and waits until every bucket replicates in both directions.
       - V(status) returns the status and changes nothing.
     type: str
     choices: [start, complete, status]

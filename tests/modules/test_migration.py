@@ -9,10 +9,12 @@ stand in for ssh and podman. The scenario `adopt` covers them.
 
 from __future__ import annotations
 
+import contextlib
 import getpass
 import json
 import os
 import shutil
+import socket
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -24,11 +26,14 @@ import yaml
 
 from tests.modules.test_compare import api, role
 from tests.support import ROOT
+from tests.support.builds import unpatched
 from tests.support.collection.modules import runner
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
 from tests.support.packages import CACHE, program
 from tests.support.server import Server, running
+from tests.support.waiting import eventually
+from tests.support.wire import Wire
 
 pytestmark = pytest.mark.nightly
 
@@ -280,6 +285,74 @@ def test_live_migration_unlinks_only_equal_clusters(migration: Migration) -> Non
         old.process.kill()
         assert new.boto3().get_object(Bucket="data", Key="report")["Body"].read() == b"content"
         migration.play("move_live", **unlink)
+
+
+class Refusing(Wire):
+    """A proxy that rejects the requests with which a site creates and links its first bucket."""
+
+    left = 2
+
+    def _pump(self, source: socket.socket, sink: socket.socket, watched: bool) -> None:
+        with contextlib.suppress(OSError):
+            while data := source.recv(65536):
+                if watched and self.left and b"/site-replication/peer/bucket-ops" in data:
+                    self.left -= 1
+                    source.sendall(b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n")
+                else:
+                    sink.sendall(data)
+            sink.shutdown(socket.SHUT_WR)
+
+
+@pytest.mark.parametrize("interrupted", [False, True])
+def test_live_migration_completes_a_failed_initial_sync(tmp_path: Path, interrupted: bool) -> None:
+    keys = [("of-root", ACCESS_KEY, "enabled"), ("of-ocr", "ocr", "enabled")]
+    keys += [("revoked", "ocr", "disabled")]
+    retention = {"mode": "governance", "days": 1}
+    manifest = {
+        "users": [{"name": "former", "secret_key": "secret-of-former", "status": "disabled"}],
+        "service_accounts": [
+            {"access_key": name, "secret_key": f"secret-of-{name}", "user": user, "status": status}
+            for name, user, status in keys
+        ],
+        "buckets": [{"name": "locked", "object_lock": True, "default_retention": retention}],
+    }
+    with (
+        running(tmp_path / "old", 2, executable=unpatched()) as old,
+        running(tmp_path / "live", 1, MINIO_ROOT_USER="new-root") as new,
+    ):
+        new.access_key, proxy = "new-root", Refusing(new.port)
+        migration = Migration(tmp_path, old)
+        assert runner(old)("apply", {"manifest": manifest})["changed"]
+        migration.adopt()
+        for bucket in ("data", "locked"):
+            old.boto3().put_object(Bucket=bucket, Key="report", Body=b"content")
+        if interrupted:
+            there = {**new.connection, "endpoint": f"http://127.0.0.1:{proxy.port}"}
+            del there["retries"]
+            sites = [{"name": "old", "endpoint": old.url}, {"name": "new", **there}]
+            added = runner(old)("site_replication", {"name": "old", "sites": sites})
+            assert "the initial sync failed" in added["msg"]
+        link = {**api(new), "minio_move_old_endpoint": old.url, "__minio_move_port": proxy.port}
+        link["minio_api_access_key"] = new.access_key
+        output = migration.play("move_live", **link)
+        assert "initial sync: copying" in output and "not compared" not in output
+        assert "Changed nothing." in migration.play("move_live", **link)
+
+        for site in (old, new):
+            found = runner(site)("manifest_info", {})["manifest"]
+            assert {
+                (item["access_key"], item["user"], item.get("status", "enabled"))
+                for item in found["service_accounts"]
+            } >= set(keys)
+            assert not site.signs("former", "secret-of-former")
+            lock = site.boto3().get_object_lock_configuration(Bucket="locked")
+            assert lock["ObjectLockConfiguration"]["Rule"]["DefaultRetention"]["Days"] == 1
+        assert new.boto3().get_object(Bucket="locked", Key="report")["Body"].read() == b"content"
+        new.boto3().put_object(Bucket="data", Key="back", Body=b"content")
+        assert eventually(lambda: old.boto3().list_objects_v2(Bucket="data")["KeyCount"] == 2)
+        assert runner(new)("user", {"name": "former", "status": "enabled"})["changed"]
+        for name in ("former", "of-ocr", "of-root"):
+            assert new.signs(name, f"secret-of-{name}"), name
 
 
 def test_live_migration_names_keys_below_another_key(migration: Migration) -> None:

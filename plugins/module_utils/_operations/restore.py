@@ -22,16 +22,11 @@ from .._api.client import Client
 from .._api.crypto import decrypt
 from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
-from .._engine.plan import want
-from .._engine.progress import Progress
-from .._manifest.apply import reconcile
 from .._manifest.snapshot import unpack
 from .._resources.bucket import cors
 from .._resources.bucket.facets import FACETS
 from .._resources.bucket.rules import elements
-from .._resources.group import GROUP
-from .._resources.service_account import SERVICE_ACCOUNT
-from .._resources.user import USER
+from . import iam_import
 
 SPEC: dict[str, dict[str, Any]] = {
     "archive": {"type": "path", "required": True},
@@ -294,8 +289,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     def act() -> tuple[bool, Mapping[str, Any]]:
         problems = [
             *_configuration(client, archive),
-            *_identities(client, archive),
-            *_statuses(client, identities),
+            *iam_import.load(client, archive.files["iam.zip"]),
+            *iam_import.set_statuses(client, identities),
             *_buckets(client, archive),
         ]
         for name, files in buckets.items():
@@ -349,40 +344,6 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
                 "restarted"
             )
     return problems
-
-
-def _identities(client: Client, archive: Archive) -> list[str]:
-    answer = (
-        client.admin(
-            "PUT", "import-iam-v2", body=archive.files["iam.zip"], attempt="restore the identities"
-        ).json()
-        or {}
-    )
-    problems = []
-    for outcome in ("skipped", "failed"):
-        for kind, entries in (answer.get(outcome) or {}).items():
-            problems += [
-                f"{kind} {json.dumps(entry, sort_keys=True)}: {outcome}" for entry in entries or []
-            ]
-    return problems
-
-
-def _statuses(client: Client, identities: Mapping[str, Any]) -> list[str]:
-    """Set each user, group and service account to enabled or disabled, as in the backup.
-
-    MinIO's IAM import enables all groups and service accounts.
-
-    This only compares the archive with the server, so a second run completes an interrupted one.
-    """
-    desired = []
-    for file, resource in (("users", USER), ("groups", GROUP), ("svcaccts", SERVICE_ACCOUNT)):
-        for name, entry in identities.get(f"{file}.json", {}).items():
-            status = "enabled" if entry["status"] in ("enabled", "on") else "disabled"
-            desired.append(want(resource, {resource.key: name, "status": status}))
-    outcomes, _source = reconcile(
-        client, desired, "auto", check_mode=False, concurrency=8, progress=Progress(None)
-    )
-    return [str(outcome.error) for outcome in outcomes if outcome.error]
 
 
 def _buckets(client: Client, archive: Archive) -> list[str]:

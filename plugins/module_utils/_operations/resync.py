@@ -14,8 +14,11 @@ from .._api.errors import NotPossible, Problem, Rejected, Unreachable, Untrusted
 from .._engine.action import Step, until
 from .._engine.progress import Lines
 from .._engine.references import demand
+from .._manifest.snapshot import Incomplete
 from .._resources.bucket.replication import read, targets
+from .._resources.site_replication import membership
 from .compare import ACCOUNT, Comparison, Pair, connect
+from .initial_sync import InitialSync
 from .versions import SHOWN, Bucket, Version, some
 
 SPEC: dict[str, dict[str, Any]] = {
@@ -112,8 +115,7 @@ class Audit:
         account = next((item for item in self._params["targets"] if _is_for(item, place)), None)
         if account is None:
             raise NotPossible("its access_key and secret_key are not given")
-        urls = account["connect_to"] or [account["endpoint"]]
-        target = Bucket(connect(self._client, {**account, "endpoint": urls}), place.split("/")[1])
+        target = Bucket(_connect(self._client, account), place.split("/")[1])
         rules = [rule for rule in rules_for(source, place) if rule["enabled"]]
         if not rules:
             raise NotPossible("no enabled rule replicates to it")
@@ -172,6 +174,47 @@ def _recorded_failures(source: Bucket, counted: int) -> str:
 
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
+    lines = Lines(params["progress_path"])
+    audit = Audit(client, params, lines)
+    everything = params["action"] == "complete" and params["wait"] and not params["buckets"]
+    unfinished = _unfinished_sites(client, params["targets"], audit.warnings) if everything else []
+    if not unfinished:
+        return _resync(client, params, audit, lines)
+
+    def act() -> tuple[bool, Mapping[str, Any]]:
+        for site in unfinished:
+            site.complete(params["wait_timeout"], lines.tell)
+        step = _resync(client, params, audit, lines)
+        return True, step.act()[1] if step.act else step.value
+
+    return Step(True, audit.result(look(client, [])), act, warnings=audit.warnings)
+
+
+def _unfinished_sites(
+    client: Client, accounts: list[dict[str, Any]], warnings: list[str]
+) -> list[InitialSync]:
+    """Return the replicated sites among `accounts` that lack a bucket or an account."""
+    found: list[InitialSync] = []
+    try:
+        info = membership(client) if accounts else {}
+        ids = {site["name"]: site["deploymentID"] for site in info.get("sites") or []}
+        for site in info.get("sites") or []:
+            place = site["endpoint"].partition("://")[2].rstrip("/") + "/"
+            account = next((item for item in accounts if _is_for(item, place)), None)
+            if account and site["name"] != info["name"]:
+                pair = ids[info["name"]], site["deploymentID"]
+                sync = InitialSync(client, _connect(client, account), pair)
+                found += [] if sync.is_complete() else [sync]
+    except (Incomplete, Unreachable, Untrusted, Rejected) as problem:
+        warnings.append(f"the sites were not compared, and may lack buckets or accounts: {problem}")
+    return found
+
+
+def _connect(client: Client, account: Mapping[str, Any]) -> Client:
+    return connect(client, {**account, "endpoint": account["connect_to"] or [account["endpoint"]]})
+
+
+def _resync(client: Client, params: Mapping[str, Any], audit: Audit, lines: Lines) -> Step:
     buckets = params["buckets"]
     for bucket in buckets:
         demand(client, "bucket", bucket, "read its replication")
@@ -184,9 +227,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             subject=f"bucket {bucket}",
             attempt="start a resync",
         )
-    lines = Lines(params["progress_path"])
     lines.tell(f"{len(there)} replication targets")
-    audit = Audit(client, params, lines)
     done = {
         _id(entry)
         for entry in there

@@ -327,7 +327,8 @@ def _send(
     if status.get("initialSyncErrorMessage"):
         raise Problem(
             "the sites were added, but the initial sync failed: "
-            f"{status['initialSyncErrorMessage']}",
+            f"{status['initialSyncErrorMessage']}. A second run does not repeat it: run the module "
+            "replication_resync with `action: complete` and the new site in `targets`",
             attempt=attempt,
         )
 

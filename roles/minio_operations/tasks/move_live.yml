@@ -70,6 +70,11 @@
             access_key: "{{ minio_api_access_key }}"
             secret_key: "{{ minio_api_secret_key }}"
         replicate_ilm_expiry: true
+      register: __minio_move_added
+      # The next task completes the initial sync, also after an interrupted run.
+      failed_when:
+        - __minio_move_added is failed
+        - "'the initial sync failed' not in __minio_move_added.msg"
 
     - name: move_live | Replicate the existing objects # noqa: ignore-errors only if the check of objects is skipped
       oracle1.minio.replication_resync:
