@@ -240,7 +240,7 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
         # An unpatched MinIO re-enables disabled accounts when it imports IAM data. Interrupt the restore right after that import,
         # to check that the next run disables them again.
         with monkeypatch.context() as patch:
-            patch.setattr(restore, "_statuses", interrupted)
+            patch.setattr(restore.iam_import, "set_statuses", interrupted)
             assert run("restore", {**desired, "overwrite": True})["failed"]
         assert run("restore", {**desired, "overwrite": True})["restore"]["problems"] == []
         assert exported(empty) == exported(original)

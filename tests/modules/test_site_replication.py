@@ -377,6 +377,25 @@ def test_removing_site_replication_also_removes_its_bucket_replication_rules(
         assert [rule["ID"] for rule in left] == ["mine"]
 
 
+def test_leftover_rule_is_removed_although_its_target_is_gone(sites):
+    """Site healing can write a rule just before the removal deletes its target."""
+    berlin, bucket = runner(sites["berlin"]), {"name": "kept", "versioning": "enabled"}
+    assert runner(sites["paris"])("bucket", bucket)["changed"]
+    target = {**site(sites, "paris"), "bucket": "kept"}
+    del target["name"]
+    # The server lets a test remove the target of a disabled rule.
+    rule = {"id": "site-repl-5fba84", "enabled": False, "target": target}
+    assert berlin("bucket", {**bucket, "replication": [rule]})["changed"]
+    nodes = sites["berlin"].nodes
+    arn = nodes.get(1, "/kept", replication="").one("Bucket")
+    must(nodes.delete(1, "/minio/admin/v3/remove-remote-target", bucket="kept", arn=arn))
+
+    for changed in (True, False):
+        ended = berlin("site_replication", {"name": "berlin", "state": "absent"})
+        assert ended["changed"] is changed
+    assert nodes.get(1, "/kept", replication="").status == 404
+
+
 def test_replicated_site_cannot_be_added_to_a_second_site_replication_setup(sites):
     runner(sites["berlin"])("site_replication", desired(sites, "berlin", "paris"))
     paris, rome = runner(sites["paris"]), runner(sites["rome"])

@@ -250,10 +250,15 @@ def _linked_buckets(source: Source) -> dict[str, replication.There]:
     """Find the buckets that have replication rules created by site replication.
 
     These rules can outlive site replication, because one node's healing may restore them while
-    another node removes the sites.
+    another node removes the sites. Such a rule may have lost its target.
     """
-    buckets = {target["sourcebucket"] for target in replication.targets(source, "")}
-    found = {bucket: replication.read(source, bucket, new_rules=True) for bucket in sorted(buckets)}
+    found = {}
+    for bucket in Bucket().names(source):
+        try:
+            found[bucket] = replication.read(source, bucket, new_rules=False)
+        except Rejected as error:
+            if error.code != "NoSuchBucket":
+                raise
     return {bucket: there for bucket, there in found.items() if any(map(_is_link, there.rules()))}
 
 
