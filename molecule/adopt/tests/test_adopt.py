@@ -9,7 +9,9 @@ from __future__ import annotations
 import contextlib
 import itertools
 import json
+import os
 import re
+import signal
 import subprocess
 import sys
 import threading
@@ -25,6 +27,7 @@ import yaml
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node.hold import EXPIRES
 from ansible_collections.oracle1.minio.plugins.module_utils._node.outages import QUIET
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
@@ -32,7 +35,8 @@ from tests.support import ROOT
 from tests.support.collection.credentials import CLUSTER, USER
 from tests.support.load import Load
 from tests.support.scenario.hosts import LAB, NODES, STATE, ssh
-from tests.support.scenario.playbooks import Run, environment, interrupt, play
+from tests.support.scenario.playbooks import Run, command, environment, interrupt, play
+from tests.support.waiting import eventually
 
 OCR = ("ocr", "a-secret-of-the-application")
 
@@ -287,9 +291,9 @@ def give_account(host: str) -> None:
     commands[2] = (
         r'sed -i "s/^\[Service\]/&\nUser=minio-user\nGroup=minio-user/" /etc/systemd/system/minio.service && systemctl daemon-reload'
     )
-    for command in commands:
-        done = ssh(host, "sh", "-c", command)
-        assert done.returncode == 0, f"{command}: {done.stderr}"
+    for line in commands:
+        done = ssh(host, "sh", "-c", line)
+        assert done.returncode == 0, f"{line}: {done.stderr}"
 
 
 @pytest.fixture(scope="module")
@@ -448,6 +452,7 @@ def test_failed_cutover_returns_to_the_old_cluster(containers):
     started = ssh("old", "podman", "inspect", "--format={{.State.StartedAt.Unix}}", *names).stdout
     resumed = ssh("old", "stat", "-Lc%Y", "/etc/nginx/sites-enabled/default").stdout
     assert [int(resumed) - int(start) > QUIET for start in started.split()] == [True] * 3
+    assert "did not start" not in run.text
     assert "...ignoring" not in run.text.partition("Wait for the old server's process")[2]
     report = load.report()
     assert report.problems(failed=None) == [], str(report)
@@ -501,6 +506,34 @@ def test_minio_cluster_in_containers_is_migrated_to_new_hosts_while_clients_writ
     assert ssh("old", "podman", "ps", "--quiet").stdout == ""
 
 
+def is_held(host: str) -> bool:
+    """Whether systemd would end the server with SIGKILL."""
+    shown = ssh(host, "systemctl", "show", "--value", "--property=KillSignal", "minio").stdout
+    return {"9": True, "15": False}[shown.strip()]
+
+
+def interrupt_the_hold(cluster: Existing, hosts: list[str]) -> None:
+    """Kill site.yml while the old servers hold their clients. They must serve again by themselves."""
+    with Load(cluster.endpoint, *OCR, rate=5, read_timeout=300) as load:
+        run = subprocess.Popen(
+            command("site", inventories=(cluster.folder,)),
+            cwd=ROOT,
+            env=environment(),
+            stdin=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+        while not is_held(hosts[0]):
+            assert run.poll() is None, "site.yml ended without a hold"
+            time.sleep(0.2)
+        os.killpg(run.pid, signal.SIGKILL)
+        run.wait()
+        assert eventually(lambda: not any(map(is_held, hosts)), EXPIRES + 30)
+    report = load.report()
+    print(report)
+    assert report.problems() == [] and report.slowest > EXPIRES - 10, str(report)
+    load.remove()
+
+
 @pytest.mark.parametrize("kind", ["hand", "role"])
 def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
     cluster, hosts = installed(kind), [f"{kind}{number}" for number in (1, 2, 3)]
@@ -526,9 +559,12 @@ def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
     inventories = (cluster.folder,)
     run = play("site", "--check", inventories=inventories)
     assert run.status == 0, run.text[-3000:]
+    if kind == "role":
+        interrupt_the_hold(cluster, hosts)
     with Load(cluster.endpoint, *OCR, rate=10, retries=True, read_timeout=300) as load:
         run = play("site", inventories=inventories)
         assert run.status == 0, run.text[-3000:]
+    assert "could not be held" not in run.text and not any(map(is_held, hosts))
     report = load.report()
     print(report)
     # Allow an outage of up to 60 s: adoption changes the root credentials, so all nodes must restart at the same time.
