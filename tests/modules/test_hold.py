@@ -6,18 +6,21 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import signal
+import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
-from ansible_collections.oracle1.minio.plugins.module_utils._node import hold
+from ansible_collections.oracle1.minio.plugins.module_utils._node import hold, process
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 from tests.support.builds import EXTENDED, patched, unpatched
 from tests.support.endpoint import ROOT_USER
 from tests.support.load import Load
+from tests.support.network import free_port
 from tests.support.nodes import Nodes
 from tests.support.s3 import must, receive
 
@@ -77,11 +80,48 @@ def test_hold_waits_for_a_running_write_and_expires_if_no_node_stops(nodes):
         assert not any(item.done() for item in holds)
         writer.sendall(b"ever whole")
         must(receive(writer, "PUT"))
-        assert [item.result(3) for item in holds] == [None] * 3
+        assert [item.result(3) for item in holds] == [True] * 3
     assert [nodes.request(node, "GET", key, timeout=1).status for node in nodes.all] == [0] * 3
 
     hold.expire(Node(nodes.url(1), timeout=1), ROOT_USER, nodes.processes[1].pid, seconds=0)
     assert [nodes.get(node, key).body for node in nodes.all] == [b"never whole"] * 3
+
+
+@pytest.fixture
+def begin(tmp_path, monkeypatch):
+    """Begin a hold on the first node, and keep this machine's systemd out of it."""
+    monkeypatch.setattr(hold, "UNITS", str(tmp_path / "units"))
+    monkeypatch.setattr(hold, "_detach", lambda work: None)
+    monkeypatch.setattr(process, "systemctl", lambda *words: subprocess.CompletedProcess(words, 0))
+
+    def run(nodes, **found):
+        planned, pid = Node(nodes.url(1)), nodes.processes[1].pid
+        server = {"pid": pid, "port": int(planned.netloc.rpartition(":")[2])}
+        server |= {"root_user": ROOT_USER[0], "root_password": ROOT_USER[1], **found}
+        return hold.begin(
+            process.Unit("minio.service", active="active", pid=pid), [server], planned
+        )
+
+    return run
+
+
+def test_hold_warns_if_it_fails_or_a_write_outlasts_it(nodes, begin, monkeypatch):
+    assert "could not be held (the main process" in begin(nodes, pid=os.getpid())
+    assert "could not be held (no response on port" in begin(nodes, port=free_port())
+    assert "HTTP 403" in begin(nodes, root_password="another-secret")
+
+    key = f"{nodes.bucket()}/key"
+    must(nodes.put(1, key, b"old"))
+    monkeypatch.setattr(hold, "LONGEST_GRACE", 3)
+    with nodes.hold_lock(key):
+        assert "writes may still run after 3 seconds" in begin(nodes)
+
+
+def test_hold_leaves_the_default_build_alone(tmp_path, begin):
+    with Nodes(tmp_path) as running:
+        assert begin(running) == ""
+        must(running.put(1, f"{running.bucket()}/key", b"served"))
+    assert not (tmp_path / "units").exists()
 
 
 @pytest.mark.parametrize("run", [0, *(pytest.param(n, marks=EXTENDED) for n in range(1, 20))])

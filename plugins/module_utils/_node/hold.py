@@ -45,8 +45,8 @@ def begin(unit: process.Unit, servers: Iterable[Mapping[str, Any]], planned: Nod
         server = next((item for item in servers if item["pid"] == unit.pid), None)
         if server is None:
             raise Problem(f"the main process of {unit.name} is no MinIO server")
-        node = _reach(planned, server["port"])
-        if redundancy.of_server(node.live()):
+        node, patched = _reach(planned, server["port"])
+        if patched:
             return ""
         account = server["root_user"], server["root_password"]
         # Each hold has its own file, because the hold of an interrupted run may still expire.
@@ -57,7 +57,11 @@ def begin(unit: process.Unit, servers: Iterable[Mapping[str, Any]], planned: Nod
             stream.write(KILL)
         if process.systemctl("daemon-reload").returncode:
             raise Problem("systemctl daemon-reload failed")
-        freeze(node, account)
+        if not freeze(node, account):
+            return (
+                f"{planned.host}: writes may still run after {LONGEST_GRACE:.0f} seconds. The stop "
+                "ends them without a response, so their clients must retry"
+            )
     except Problem as problem:
         return (
             f"{planned.host}: requests could not be held ({problem}). Clients that bypass the load "
@@ -66,25 +70,29 @@ def begin(unit: process.Unit, servers: Iterable[Mapping[str, Any]], planned: Nod
     return ""
 
 
-def _reach(planned: Node, port: int) -> Node:
+def _reach(planned: Node, port: int) -> tuple[Node, bool]:
+    """Return the node at an address that responds, and whether its server is patched."""
     for name in (planned.netloc.rpartition(":")[0], "127.0.0.1"):
         for scheme in ("https", "http"):
             # The server's CA may be replaced already. It is on this host, and gets only signatures.
             node = Node(f"{scheme}://{name}:{port}", timeout=3, verify=False)
-            if node.live().status == 200:
-                return node
+            if (live := node.live()).status == 200:
+                return node, redundancy.of_server(live) is not None
     raise Problem(f"no response on port {port}")
 
 
-def freeze(node: Node, account: Account) -> None:
-    """Freeze the S3 API of all nodes, and wait for the writes that have begun."""
+def freeze(node: Node, account: Account) -> bool:
+    """Freeze the S3 API of all nodes, and wait for running writes. Return whether they ended."""
     answer = node.admin("POST", "service?action=freeze&type=2", account)
     if answer.status != 200:
         raise Problem(f"the service freeze returned {answer.text}")
     deadline = time.monotonic() + LONGEST_GRACE
     time.sleep(GRACE)
-    while _writes(node, account) and time.monotonic() < deadline:
+    while _writes(node, account):
+        if time.monotonic() > deadline:
+            return False
         time.sleep(INTERVAL)
+    return True
 
 
 def _writes(node: Node, account: Account) -> bool:
