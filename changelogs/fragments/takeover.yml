@@ -1,4 +1,6 @@
 ---
+minor_changes:
+  - replication_resync - the action ``initial_sync`` finishes the initial sync of a replicated site.
 bugfixes:
   - While all nodes of an unpatched cluster stopped, as in a takeover on the same hosts, clients without a load balancer could get a false 404,
     or an acknowledged delete that deleted nothing. The servers now hold these clients first.

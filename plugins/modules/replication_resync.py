@@ -30,12 +30,13 @@ options:
     description:
       - V(start) starts a resync for every target that has none running.
       - V(complete) skips targets whose last resync has finished, unless they lack objects.
-      - With O(wait) and without O(buckets), V(complete) first finishes the initial sync of each
-        replicated site in O(targets). It copies the users and service accounts that the site lacks,
-        and waits until every bucket replicates in both directions.
+      - V(initial_sync) finishes the initial sync of each replicated site in O(targets), and sends
+        no objects. It copies the users and service accounts that the site lacks, also those that
+        were deleted only there, and disables the service accounts that are disabled here. Then it
+        waits until every bucket replicates in both directions. Added in 1.4.0.
       - V(status) returns the status and changes nothing.
     type: str
-    choices: [start, complete, status]
+    choices: [start, complete, initial_sync, status]
     default: start
   wait:
     description:

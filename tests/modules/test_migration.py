@@ -11,19 +11,25 @@ from __future__ import annotations
 
 import contextlib
 import getpass
+import io
 import json
 import os
 import shutil
 import socket
 import subprocess
 import sys
+import zipfile
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
+from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.snapshot import unpack
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import iam_import
 from tests.modules.test_compare import api, role
 from tests.support import ROOT
 from tests.support.builds import unpatched
@@ -332,6 +338,18 @@ def test_live_migration_completes_a_failed_initial_sync(tmp_path: Path, interrup
             sites = [{"name": "old", "endpoint": old.url}, {"name": "new", **there}]
             added = runner(old)("site_replication", {"name": "old", "sites": sites})
             assert "the initial sync failed" in added["msg"]
+            resync = partial(runner(old), "replication_resync")
+            resync({"action": "complete", "targets": [there]})
+            assert not new.signs("of-root", "secret-of-of-root")
+            for wrong in ({"buckets": ["data"]}, {"wait": False}, {"targets": []}):
+                given = {"action": "initial_sync", "targets": [there], **wrong}
+                assert "covers a whole site" in resync(given)["msg"]
+            for wrong, error in (
+                ({"endpoint": new.url}, "is no replicated site"),
+                ({"secret_key": "another-secret"}, "export the accounts"),
+            ):
+                given = {"action": "initial_sync", "targets": [there | wrong]}
+                assert error in resync(given)["msg"]
         link = {**api(new), "minio_move_old_endpoint": old.url, "__minio_move_port": proxy.port}
         link["minio_api_access_key"] = new.access_key
         output = migration.play("move_live", **link)
@@ -353,6 +371,36 @@ def test_live_migration_completes_a_failed_initial_sync(tmp_path: Path, interrup
         assert runner(new)("user", {"name": "former", "status": "enabled"})["changed"]
         for name in ("former", "of-ocr", "of-root"):
             assert new.signs(name, f"secret-of-{name}"), name
+
+
+def test_initial_sync_disables_a_key_that_an_interrupted_copy_left_enabled(tmp_path: Path) -> None:
+    with (
+        running(tmp_path / "old", 1, executable=unpatched()) as old,
+        running(tmp_path / "new", 1, executable=unpatched()) as new,
+    ):
+        key = {"access_key": "revoked", "secret_key": "secret-of-revoked", "user": ACCESS_KEY}
+        assert runner(old)(
+            "apply", {"manifest": {"service_accounts": [key | {"status": "disabled"}]}}
+        )["changed"]
+        there = {"endpoint": new.url, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
+        sites = [{"name": "old", "endpoint": old.url}, {"name": "new", **there}]
+        assert runner(old)("site_replication", {"name": "old", "sites": sites})["changed"]
+
+        # The first step of the copy.
+        source, target = (Client(Connection([s.url], ACCESS_KEY, SECRET_KEY)) for s in (old, new))
+        file, archive = "iam-assets/svcaccts.json", io.BytesIO()
+        keys = json.loads(unpack(source.admin("GET", "export-iam").body)[file])
+        with zipfile.ZipFile(archive, "w") as files:
+            files.writestr(file, json.dumps({"revoked": keys["revoked"]}))
+        assert iam_import.load(target, archive.getvalue()) == []
+        assert new.signs("revoked", "secret-of-revoked")
+
+        for changed in (True, False):
+            result = runner(old)(
+                "replication_resync", {"action": "initial_sync", "targets": [there]}
+            )
+            assert result["changed"] == changed, result
+            assert not new.signs("revoked", "secret-of-revoked")
 
 
 def test_live_migration_names_keys_below_another_key(migration: Migration) -> None:

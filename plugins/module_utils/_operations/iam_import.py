@@ -33,6 +33,10 @@ def load(client: Client, archive: bytes) -> list[str]:
     return problems
 
 
+def is_enabled(entry: Mapping[str, Any]) -> bool:
+    return entry["status"] in ("enabled", "on")
+
+
 def set_statuses(client: Client, identities: Mapping[str, Any]) -> list[str]:
     """Set each user, group and service account to enabled or disabled, as in the archive.
 
@@ -43,7 +47,7 @@ def set_statuses(client: Client, identities: Mapping[str, Any]) -> list[str]:
     desired = []
     for file, resource in (("users", USER), ("groups", GROUP), ("svcaccts", SERVICE_ACCOUNT)):
         for name, entry in identities.get(f"{file}.json", {}).items():
-            status = "enabled" if entry["status"] in ("enabled", "on") else "disabled"
+            status = "enabled" if is_enabled(entry) else "disabled"
             desired.append(want(resource, {resource.key: name, "status": status}))
     outcomes, _source = reconcile(
         client, desired, "auto", check_mode=False, concurrency=8, progress=Progress(None)

@@ -22,12 +22,13 @@ from .._engine.action import until
 from .._manifest.snapshot import unpack
 from .._resources.bucket import replication
 from .._resources.bucket.resource import Bucket
-from .._resources.site_replication import INITIAL_SYNC_SECONDS
+from .._resources.site_replication import INITIAL_SYNC_SECONDS, RULE_PREFIX
 from . import iam_import
 from .versions import some
 
 # The files of export-iam that hold secret keys. A manifest cannot restore these.
-FOLDER, ACCOUNTS = "iam-assets", ("users.json", "svcaccts.json")
+FOLDER, USERS, KEYS = "iam-assets", "users.json", "svcaccts.json"
+Accounts = dict[str, dict[str, Any]]
 
 
 class InitialSync:
@@ -41,13 +42,20 @@ class InitialSync:
         self._linked: set[str] = set()
 
     def is_complete(self) -> bool:
-        return not self._unlinked_buckets() and not self._missing_accounts()
+        return not self._unlinked_buckets() and not any(self._due_accounts())
 
     def complete(self, seconds: float, tell: Callable[[str], None]) -> None:
         """Copy the missing accounts, and wait until every bucket replicates in both directions."""
-        if missing := self._missing_accounts():
+        missing, revoked = self._due_accounts()
+        problems = iam_import.set_statuses(self._target, {KEYS: revoked}) if revoked else []
+        if missing:
             tell(f"initial sync: copying {sum(map(len, missing.values()))} accounts")
-            self._copy(missing)
+            problems += self._copy(missing)
+        if problems:
+            raise Problem(
+                f"{some(problems, len(problems))}. Create these accounts again on the source",
+                attempt="copy the accounts that the initial sync has left out",
+            )
         until(
             self._unlinked_buckets,
             lambda left: not left,
@@ -68,33 +76,41 @@ class InitialSync:
         }
         return sorted(left - self._linked)
 
-    def _missing_accounts(self) -> dict[str, dict[str, Any]]:
+    def _due_accounts(self) -> tuple[Accounts, dict[str, Any]]:
+        """Return the missing accounts, and the disabled service accounts that work on the target.
+
+        The import enables every service account, so an interrupted copy can leave the latter.
+        """
         # Read the source last, so that an account that is deleted meanwhile does not come back.
         there, wanted = _accounts(self._target), _accounts(self._source)
-        missing = {file: _without(wanted[file], there[file]) for file in ACCOUNTS}
-        return {file: entries for file, entries in missing.items() if entries}
+        missing = {file: _without(wanted[file], there[file]) for file in wanted}
+        revoked = {
+            name: entry
+            for name, entry in wanted[KEYS].items()
+            if name in there[KEYS]
+            and iam_import.is_enabled(there[KEYS][name])
+            and not iam_import.is_enabled(entry)
+        }
+        return {file: entries for file, entries in missing.items() if entries}, revoked
 
-    def _copy(self, accounts: dict[str, dict[str, Any]]) -> None:
+    def _copy(self, accounts: Accounts) -> list[str]:
         archive = io.BytesIO()
         with zipfile.ZipFile(archive, "w") as files:
             for file, entries in accounts.items():
                 files.writestr(f"{FOLDER}/{file}", json.dumps(entries))
         problems = iam_import.load(self._target, archive.getvalue())
-        problems += iam_import.set_statuses(self._target, accounts)
-        if problems:
-            raise Problem(
-                f"{some(problems, len(problems))}. Create these accounts again on the source",
-                attempt="copy the accounts that the initial sync has left out",
-            )
+        return problems + iam_import.set_statuses(self._target, accounts)
 
 
 def _without(entries: dict[str, Any], names: Collection[str]) -> dict[str, Any]:
     return {name: entry for name, entry in entries.items() if name not in names}
 
 
-def _accounts(client: Client) -> dict[str, dict[str, Any]]:
+def _accounts(client: Client) -> Accounts:
     files = unpack(client.admin("GET", "export-iam", attempt="export the accounts").body)
-    return {file: json.loads(files.get(f"{FOLDER}/{file}") or b"{}") or {} for file in ACCOUNTS}
+    return {
+        file: json.loads(files.get(f"{FOLDER}/{file}") or b"{}") or {} for file in (USERS, KEYS)
+    }
 
 
 def _replicates(client: Client, bucket: str, site: str) -> bool:
@@ -105,4 +121,4 @@ def _replicates(client: Client, bucket: str, site: str) -> bool:
         if error.status != 404:
             raise
         return False
-    return any(rule["id"] == f"site-repl-{site}" and "endpoint" in rule["target"] for rule in rules)
+    return any(rule["id"] == RULE_PREFIX + site and "endpoint" in rule["target"] for rule in rules)

@@ -14,7 +14,6 @@ from .._api.errors import NotPossible, Problem, Rejected, Unreachable, Untrusted
 from .._engine.action import Step, until
 from .._engine.progress import Lines
 from .._engine.references import demand
-from .._manifest.snapshot import Incomplete
 from .._resources.bucket.replication import read, targets
 from .._resources.site_replication import membership
 from .compare import ACCOUNT, Comparison, Pair, connect
@@ -23,7 +22,11 @@ from .versions import SHOWN, Bucket, Version, some
 
 SPEC: dict[str, dict[str, Any]] = {
     "buckets": {"type": "list", "elements": "str", "default": [], "aliases": ["bucket"]},
-    "action": {"type": "str", "choices": ["start", "complete", "status"], "default": "start"},
+    "action": {
+        "type": "str",
+        "choices": ["start", "complete", "initial_sync", "status"],
+        "default": "start",
+    },
     "wait": {"type": "bool", "default": True},
     "wait_timeout": {"type": "int", "default": 3600},
     "targets": {
@@ -174,47 +177,49 @@ def _recorded_failures(source: Bucket, counted: int) -> str:
 
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
-    lines = Lines(params["progress_path"])
-    audit = Audit(client, params, lines)
-    everything = params["action"] == "complete" and params["wait"] and not params["buckets"]
-    unfinished = _unfinished_sites(client, params["targets"], audit.warnings) if everything else []
-    if not unfinished:
-        return _resync(client, params, audit, lines)
+    work = _initial_sync if params["action"] == "initial_sync" else _resync
+    return work(client, params, Lines(params["progress_path"]))
+
+
+def _initial_sync(client: Client, params: Mapping[str, Any], lines: Lines) -> Step:
+    if params["buckets"] or not params["wait"] or not params["targets"]:
+        raise NotPossible(
+            "`action: initial_sync` covers a whole site, and always waits. Name the site in "
+            "`targets`, and remove `buckets` and `wait`"
+        )
+    sites = [_site(client, account) for account in params["targets"]]
+    unfinished = [site for site in sites if not site.is_complete()]
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         for site in unfinished:
             site.complete(params["wait_timeout"], lines.tell)
-        step = _resync(client, params, audit, lines)
-        return True, step.act()[1] if step.act else step.value
+        return bool(unfinished), {"targets": look(client, [])}
 
-    return Step(True, audit.result(look(client, [])), act, warnings=audit.warnings)
+    return Step(bool(unfinished), {"targets": look(client, [])}, act)
 
 
-def _unfinished_sites(
-    client: Client, accounts: list[dict[str, Any]], warnings: list[str]
-) -> list[InitialSync]:
-    """Return the replicated sites among `accounts` that lack a bucket or an account."""
-    found: list[InitialSync] = []
-    try:
-        info = membership(client) if accounts else {}
-        ids = {site["name"]: site["deploymentID"] for site in info.get("sites") or []}
-        for site in info.get("sites") or []:
-            place = site["endpoint"].partition("://")[2].rstrip("/") + "/"
-            account = next((item for item in accounts if _is_for(item, place)), None)
-            if account and site["name"] != info["name"]:
-                pair = ids[info["name"]], site["deploymentID"]
-                sync = InitialSync(client, _connect(client, account), pair)
-                found += [] if sync.is_complete() else [sync]
-    except (Incomplete, Unreachable, Untrusted, Rejected) as problem:
-        warnings.append(f"the sites were not compared, and may lack buckets or accounts: {problem}")
-    return found
+def _site(client: Client, account: Mapping[str, Any]) -> InitialSync:
+    """Return the initial sync to the replicated site that has the account's endpoint."""
+    info = membership(client)
+    ids = {site["name"]: site["deploymentID"] for site in info.get("sites") or []}
+    others = [site for site in info.get("sites") or [] if site["name"] != info["name"]]
+    for site in others:
+        if _is_for(account, site["endpoint"].partition("://")[2].rstrip("/") + "/"):
+            pair = ids[info["name"]], site["deploymentID"]
+            return InitialSync(client, _connect(client, account), pair)
+    known = ", ".join(site["endpoint"] for site in others) or "none"
+    raise NotPossible(
+        f"{account['endpoint']} in `targets` is no replicated site. Use the endpoint of another "
+        f"site (known: {known}), without `bucket`"
+    )
 
 
 def _connect(client: Client, account: Mapping[str, Any]) -> Client:
     return connect(client, {**account, "endpoint": account["connect_to"] or [account["endpoint"]]})
 
 
-def _resync(client: Client, params: Mapping[str, Any], audit: Audit, lines: Lines) -> Step:
+def _resync(client: Client, params: Mapping[str, Any], lines: Lines) -> Step:
+    audit = Audit(client, params, lines)
     buckets = params["buckets"]
     for bucket in buckets:
         demand(client, "bucket", bucket, "read its replication")

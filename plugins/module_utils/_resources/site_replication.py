@@ -35,6 +35,8 @@ VERSION = {"api-version": "1"}
 # Timeout for adding sites. MinIO responds only after it has copied all bucket settings, users and
 # policies to the new sites.
 INITIAL_SYNC_SECONDS = 600
+# The ID of a rule for site replication is this prefix and the deployment ID of its target.
+RULE_PREFIX = "site-repl-"
 WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenied")
 REVOKE_AGAIN = (
     "When a site returns, it can bring back the accounts, keys and permissions that were revoked "
@@ -264,7 +266,7 @@ def _linked_buckets(source: Source) -> dict[str, replication.There]:
 
 def _is_link(rule: Mapping[str, Any]) -> bool:
     """Whether the server created this bucket replication rule for site replication."""
-    return rule["id"].startswith("site-repl-")
+    return rule["id"].startswith(RULE_PREFIX)
 
 
 def _link(client: Client, wanted: Wanted, sites: Mapping[str, str], expiry: bool) -> None:
@@ -333,7 +335,8 @@ def _send(
         raise Problem(
             "the sites were added, but the initial sync failed: "
             f"{status['initialSyncErrorMessage']}. A second run does not repeat it: run the module "
-            "replication_resync with `action: complete` and the new site in `targets`",
+            "replication_resync with the new site in `targets`, first with `action: initial_sync` "
+            "and then with `action: complete`",
             attempt=attempt,
         )
 

@@ -76,16 +76,23 @@
         - __minio_move_added is failed
         - "'the initial sync failed' not in __minio_move_added.msg"
 
-    - name: move_live | Replicate the existing objects # noqa: ignore-errors only if the check of objects is skipped
+    - name: move_live | Complete the initial sync
       oracle1.minio.replication_resync:
-        action: complete
+        action: initial_sync
         wait_timeout: "{{ __minio_operations_timeout }}"
-        targets:
+        targets: &new_site
           - endpoint: "{{ __minio_move_new_endpoint }}"
             connect_to: "{{ __minio_api.endpoint }}"
             access_key: "{{ __minio_api.access_key }}"
             secret_key: "{{ __minio_api.secret_key }}"
             ca_content: "{{ __minio_api.ca_content }}"
+      when: not ansible_check_mode or __minio_move_added is not changed
+
+    - name: move_live | Replicate the existing objects # noqa: ignore-errors only if the check of objects is skipped
+      oracle1.minio.replication_resync:
+        action: complete
+        wait_timeout: "{{ __minio_operations_timeout }}"
+        targets: *new_site
       ignore_errors: "{{ 'objects' in __minio_move_skipped }}"
 
 - name: move_live | Compare the clusters
