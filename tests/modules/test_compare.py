@@ -24,6 +24,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
     resync,
     versions,
 )
+from tests.support.builds import unpatched
 from tests.support.collection.modules import Run
 from tests.support.collection.playbooks import MASTER, play
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
@@ -150,6 +151,44 @@ def test_listing_continues_after_a_null_version_at_the_end_of_a_page(server: Ser
         for key in "abc":
             s3.put_object(Bucket=name, Key=key)
     assert list(map(len, versions.Bucket(client(server), name).histories())) == [4, 4, 4]
+
+
+def test_listing_repeats_no_version_if_the_last_of_a_page_is_deleted(
+    server: Server, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    name, s3, read = server.new(), server.boto3(), versions.Bucket._page
+    s3.create_bucket(Bucket=name)
+    s3.put_bucket_versioning(Bucket=name, VersioningConfiguration={"Status": "Enabled"})
+    ids = [s3.put_object(Bucket=name, Key="key")["VersionId"] for _ in range(5)][::-1]
+
+    def read_and_delete(bucket: versions.Bucket, query: dict[str, str]) -> Any:
+        result = read(bucket, query)
+        s3.delete_object(Bucket=name, Key="key", VersionId=ids[2])
+        return result
+
+    monkeypatch.setattr(versions.Bucket, "_page", read_and_delete)
+    (history,) = versions.Bucket(client(server), name).histories()
+    assert [version.id for version in history] == ids
+
+
+def test_listing_of_an_unpatched_server_continues_after_a_deleted_key(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    read = versions.Bucket._page
+
+    def read_and_delete(bucket: versions.Bucket, query: dict[str, str]) -> Any:
+        page, following = read(bucket, query)
+        for version in page:
+            old.boto3().delete_object(Bucket="data", Key=version.key)
+        return page, following
+
+    monkeypatch.setattr(versions.Bucket, "_page", read_and_delete)
+    with running(tmp_path, 1, executable=unpatched()) as old:
+        old.boto3().create_bucket(Bucket="data")
+        for key in "abcdefgh":
+            old.boto3().put_object(Bucket="data", Key=key)
+        histories = versions.Bucket(client(old), "data").histories()
+        assert [history[0].key for history in histories] == list("abcdefgh")
 
 
 @pytest.mark.nightly

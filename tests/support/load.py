@@ -527,7 +527,9 @@ class Load:
             self.patient.abort_multipart_upload(
                 Bucket=self.bucket, Key=upload["Key"], UploadId=upload["UploadId"]
             )
-        for page in self.patient.get_paginator("list_object_versions").paginate(Bucket=self.bucket):
+        # List first: an unpatched server skips a key if the previous page is deleted (DATA-90).
+        listing = self.patient.get_paginator("list_object_versions").paginate(Bucket=self.bucket)
+        for page in list(listing):
             keys = [
                 {"Key": item["Key"], "VersionId": item["VersionId"]}
                 for kind in ("Versions", "DeleteMarkers")

@@ -59,7 +59,7 @@ class Bucket:
             **({"metadata": "true"} if status else {}),
         }
         for _key, group in itertools.groupby(self._versions(query), lambda version: version.key):
-            yield list(group)
+            yield _once(group)
 
     def history(self, key: str, status: bool = False) -> list[Version]:
         """Return the versions of one key, newest first."""
@@ -70,7 +70,7 @@ class Bucket:
             found += [version for version in page if version.key == key]
             if page and page[-1].key > key:
                 break
-        return found
+        return _once(found)
 
     def _versions(self, query: dict[str, str]) -> Iterator[Version]:
         # The server prepares the next page while the caller works on this one.
@@ -91,12 +91,18 @@ class Bucket:
         page = [_version(item) for item in root if item.tag in ("Version", "DeleteMarker")]
         if root.findtext("IsTruncated") != "true":
             return page, {}
-        return page, {
-            **query,
-            "key-marker": unquote_plus(root.findtext("NextKeyMarker", "")),
-            # MinIO omits the ID of a null version, and would then skip the key's older versions.
-            "version-id-marker": root.findtext("NextVersionIdMarker") or "null",
-        }
+        marker = unquote_plus(root.findtext("NextKeyMarker", ""))
+        # An unpatched server skips the next key if a version marker's key is deleted meanwhile
+        # (DATA-90). So the next page begins with the last key again, unless that key fills a page.
+        whole = [version for version in page if version.key != page[-1].key]
+        if whole and marker.startswith(page[-1].key):
+            # MinIO appends the ID of its cache to the key.
+            marker = whole[-1].key + marker.removeprefix(page[-1].key)
+            kept = {name: value for name, value in query.items() if name != "version-id-marker"}
+            return whole, {**kept, "key-marker": marker}
+        # MinIO omits the ID of a null version, and would then skip the key's older versions.
+        version_id = root.findtext("NextVersionIdMarker") or "null"
+        return page, {**query, "key-marker": marker, "version-id-marker": version_id}
 
     def read(
         self, method: str, version: Version, query: Mapping[str, str] | None = None, **headers: str
@@ -218,6 +224,11 @@ def joined(one: list[Version], other: list[Version]) -> list[Version]:
     both = [*one, *other] if len(one) >= len(other) else [*other, *one]
     distinct = {item.id: item for item in both}.values()
     return sorted(distinct, key=lambda item: item.modified, reverse=True)
+
+
+def _once(history: Iterable[Version]) -> list[Version]:
+    """If a page's last version is deleted, the next page repeats the key's newer versions."""
+    return list({version.id: version for version in history}.values())
 
 
 def _version(item: Element) -> Version:
