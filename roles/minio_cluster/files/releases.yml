@@ -1004,3 +1004,8 @@ integrity_faults:
     title: A node that missed a change of accounts keeps deleted users and detached policies
     fixed_in: []
     covered_by: []
+  - id: DATA-90
+    severity: high
+    title: A listing of several pages skips objects, ends early, or never ends
+    fixed_in: []
+    covered_by: []
