@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import itertools
+import random
 
 import pytest
 
@@ -41,8 +42,11 @@ def walk(nodes: Nodes, bucket: str, api: str, size: int, delete: bool = False, *
     return names
 
 
-def expected(delimiter: str) -> list[str]:
-    return sorted({"".join(key.partition(delimiter)[:2]) for key in KEYS})
+def expected(delimiter: str, keys: list[str] = KEYS, prefix: str = "", after: str = ""):
+    """Return what S3 lists. It omits a common prefix that does not sort after the marker."""
+    rests = [key.removeprefix(prefix) for key in keys if key.startswith(prefix)]
+    names = {prefix + "".join(rest.partition(delimiter or "\0")[:2]) for rest in rests}
+    return sorted(name for name in names if name > after)
 
 
 @pytest.mark.parametrize("versions", [1, 2])
@@ -69,6 +73,26 @@ def test_pages_have_each_key_and_common_prefix_once(nodes: Nodes, api: str, deli
     for delete, size in itertools.product((False, True), (1, 2, 3, 1000)):
         fill(nodes, bucket, KEYS)
         assert walk(nodes, bucket, api, size, delete, delimiter=delimiter) == expected(delimiter)
+
+
+@fixed_by("listing-pages", fails_on="1.3.0", pools=2)
+def test_random_listings_of_two_pools_follow_the_rules_of_s3_with_a_node_down(nodes: Nodes) -> None:
+    draw = random.Random(90)
+    names = ["".join(parts) for parts in itertools.product("ab", ["", "-", "/"], ["", "a", "b-c"])]
+    written, bucket = draw.sample(names, 15), nodes.bucket(versioned=True)
+    fill(nodes, bucket, written)
+    nodes.kill(3)
+    for key in written[:5]:
+        must(nodes.delete(1, f"{bucket}/{key}"))
+    for _listing in range(150):
+        api, start = draw.choice([("v1", "marker"), ("list-type", "start-after")])
+        delimiter, prefix = draw.choice(["", "/", "-"]), draw.choice(["", "", "a", "b-", "b/"])
+        after = draw.choice(["", draw.choice([name for name in names if name.startswith(prefix)])])
+        # With max-keys=1, a prefix that is a key lists only that object.
+        size = draw.randint(1 + (prefix in written), 4)
+        query = {"delimiter": delimiter, "prefix": prefix} | ({start: after} if after else {})
+        listing = walk(nodes, bucket, api, size, **query)
+        assert listing == expected(delimiter, written[5:], prefix, after), (api, size, query)
 
 
 @fixed_by("listing-pages", passes_unpatched=True)
