@@ -15,8 +15,13 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.snapshot import Incomplete
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import restore
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.initial_sync import (
+    InitialSync,
+)
 from tests.support import ROOT
 from tests.support.builds import unpatched
 from tests.support.collection.modules import runner
@@ -313,6 +318,32 @@ def test_failed_backup_does_not_overwrite_the_metrics_of_the_last_successful_one
     refused = save({**settings, "secret_key": "another-secret"})
     assert refused.returncode == 1 and "403" in refused.stderr
     assert metrics(settings) == {**written, "failed": 1}
+
+
+def test_export_that_fails_after_status_200_is_no_backup_and_no_list_of_accounts(
+    settings, tmp_path
+):
+    # The policy fills the server's buffer, so that the export is under way at the damaged key.
+    resources = [f"arn:aws:s3:::{os.urandom(24).hex()}" for _number in range(240)]
+    statement = {"Effect": "Allow", "Action": ["s3:ListBucket"], "Resource": resources}
+    manifest = {
+        "policies": [
+            {"name": "long", "policy": {"Version": "2012-10-17", "Statement": [statement]}}
+        ],
+        "service_accounts": [
+            {"access_key": "edge", "secret_key": "edge-secret", "user": ACCESS_KEY}
+        ],
+    }
+    with running(tmp_path / "server", 1) as server:
+        assert runner(server)("apply", {"manifest": manifest})["changed"]
+        (file,) = server.directory.glob("**/service-accounts/edge/identity.json/xl.meta")
+        file.write_bytes(b"x" * file.stat().st_size)
+        root = {"access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
+        done = save({**settings, **root, "endpoints": [server.url]})
+        assert done.returncode == 1 and "iam.zip is damaged" in done.stderr, done.stderr
+        client = Client(Connection([server.url], **root))
+        with pytest.raises(Incomplete):
+            InitialSync(client, client, ("source", "target")).is_complete()
 
 
 def test_failed_offsite_upload_keeps_the_local_backup(settings, second):
