@@ -13,6 +13,7 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path, PurePosixPath
@@ -146,7 +147,8 @@ class Source:
             env={
                 "PATH": os.environ["PATH"],
                 "HOME": str(self.work),
-                "TMPDIR": str(self.work),
+                # Tests that run side by side would share and delete files with fixed names.
+                "TMPDIR": tempfile.mkdtemp(dir=self.work),
                 "AWS_EC2_METADATA_DISABLED": "true",
                 # Use the limit on concurrent requests that MinIO's own Makefile sets for its tests.
                 "MINIO_API_REQUESTS_MAX": "10000",
