@@ -19,7 +19,7 @@ from typing import Any
 from .._api.client import Client
 from .._api.errors import Problem, Rejected
 from .._engine.action import until
-from .._manifest.snapshot import unpack
+from .._manifest.snapshot import Incomplete, unpack
 from .._resources.bucket import replication
 from .._resources.bucket.resource import Bucket
 from .._resources.site_replication import INITIAL_SYNC_SECONDS, RULE_PREFIX
@@ -108,9 +108,10 @@ def _without(entries: dict[str, Any], names: Collection[str]) -> dict[str, Any]:
 
 def _accounts(client: Client) -> Accounts:
     files = unpack(client.admin("GET", "export-iam", attempt="export the accounts").body)
-    return {
-        file: json.loads(files.get(f"{FOLDER}/{file}") or b"{}") or {} for file in (USERS, KEYS)
-    }
+    try:
+        return {file: json.loads(files[f"{FOLDER}/{file}"]) or {} for file in (USERS, KEYS)}
+    except KeyError as name:
+        raise Incomplete(f"the export of the accounts lacks {name}") from None
 
 
 def _replicates(client: Client, bucket: str, site: str) -> bool:

@@ -3,19 +3,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests for truncated and corrupt archives from MinIO's IAM and bucket metadata exports.
 
-These faults cannot be triggered on a real server, so the tests build the archives.
+The tests build the archives. tests/modules/test_backup.py fails the export of a real server.
 """
 
 from __future__ import annotations
 
 import io
 import zipfile
+from types import SimpleNamespace
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Answer
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.snapshot import (
     Incomplete,
     unpack,
+)
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.initial_sync import (
+    InitialSync,
 )
 
 FILES = {
@@ -80,3 +85,11 @@ def test_error_quotes_the_response_if_a_metadata_export_is_not_a_zip():
 def test_metadata_export_zip_with_a_wrong_checksum_or_file_header_is_rejected(right, wrong):
     with pytest.raises(Incomplete, match="is damaged"):
         unpack(archive(io.BytesIO(), zipfile.ZIP_STORED).replace(right, wrong, 1))
+
+
+def test_export_without_the_file_of_users_does_not_complete_an_initial_sync():
+    site = SimpleNamespace(
+        admin=lambda *_request, **_options: Answer(200, {}, archive(io.BytesIO()))
+    )
+    with pytest.raises(Incomplete, match=r"lacks 'iam-assets/users\.json'"):
+        InitialSync(site, site, ("source", "target")).complete(1, print)
