@@ -29,6 +29,7 @@ bugfixes:
     ``replace_node.yml`` could wait in vain for a host with several drives.
   - server - locked versions, and buckets that looked empty, survive hosts that ran from old snapshots (DATA-76, DATA-77).
   - server - events in a ``queue_dir`` survive stops, crashes and power losses. No target, refused event or damaged file blocks others (DATA-78, DATA-79).
+  - server - a Kafka target with ``batch_size`` no longer gets a single event again at each ``batch_commit_timeout`` (DATA-91).
   - server - ``s3cmd cp``, minio-js and exclusive writes of s3fs work with the grants. An expired key can be created with ``If-None-Match``.
   - server - ListBuckets has pages, GetObjectAttributes reports parts as they were uploaded, and a failed decryption gets 500 (DATA-80).
   - server - S3 Select keeps quoted line breaks (DATA-81).

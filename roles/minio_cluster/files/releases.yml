@@ -1009,3 +1009,8 @@ integrity_faults:
     title: A listing of several pages skips objects, ends early, or never ends
     fixed_in: []
     covered_by: []
+  - id: DATA-91
+    severity: low
+    title: A Kafka target with batch_size gets a single event again and again
+    fixed_in: []
+    covered_by: []

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.integrity import fixed_by
+from tests.support.network import free_port
 from tests.support.nodes import Nodes, takes_writes
 from tests.support.s3 import must
 from tests.support.waiting import eventually, until
@@ -139,3 +140,25 @@ def test_target_with_an_unusable_queue_disables_no_other(nodes: Nodes) -> None:
     nodes.restart()
     keys = upload(nodes, bucket, 1)
     assert eventually(lambda: receiver.objects() == keys, 15)
+
+
+@nightly
+@fixed_by("kafka-batch-once", fails_on="1.3.0", **ONE)
+def test_kafka_batch_with_one_event_is_queued_once(nodes: Nodes) -> None:
+    # The broker is down, so the queue shows all that it would get.
+    settings = {
+        "ENABLE": "on",
+        "BROKERS": f"127.0.0.1:{free_port()}",
+        "TOPIC": "events",
+        "QUEUE_DIR": str(nodes.directory / "queue"),
+        "BATCH_SIZE": "10",
+        "BATCH_COMMIT_TIMEOUT": "1s",
+    }
+    nodes.environment |= {f"MINIO_NOTIFY_KAFKA_{k}_OCR": v for k, v in settings.items()}
+    nodes.restart()
+    bucket, rule = nodes.bucket(), RULE.format("OCR").replace(":webhook", ":kafka")
+    must(nodes.set(1, bucket, "notification", rule.encode()))
+    for count in (1, 2):
+        must(nodes.put(1, f"{bucket}/{count}", b"x"))
+        assert eventually(lambda count=count: len(queued(nodes)) == count)
+        assert not eventually(lambda count=count: len(queued(nodes)) > count, 3)
