@@ -23,7 +23,7 @@ bugfixes:
     It also drops the detached policy of an LDAP user.
   - server - a listing of versions no longer skips an object if the previous page's last key is deleted, as when a client empties a bucket.
     A page of hidden entries no longer ends a listing, and listings with a delimiter other than ``/`` end (DATA-90).
-    As in S3, they omit a common prefix that does not sort after the marker.
+    As in S3, listings omit a common prefix that does not sort after the marker.
     The modules that compare or rewind buckets avoid the skip on other builds, too, unless the versions of one key fill a page.
   - server - each new drive is healed, also if it comes seconds after another one, or if the node crashes during its format (DATA-88).
     ``replace_node.yml`` could wait in vain for a host with several drives.
