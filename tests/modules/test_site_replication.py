@@ -23,7 +23,7 @@ from tests.support.collection.modules import account, converger, execute, module
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.network import free_port
 from tests.support.nodes import Nodes
-from tests.support.replicas import default_retention, empty, other_site
+from tests.support.replicas import default_retention
 from tests.support.s3 import DEFAULT_RETENTION, must
 from tests.support.server import running
 from tests.support.waiting import eventually
@@ -458,10 +458,14 @@ def test_site_replication_is_exported_without_credentials(sites):
 
 @pytest.mark.nightly
 def test_module_restores_the_default_retention_that_an_unpatched_site_drops(tmp_path) -> None:
-    with Nodes(tmp_path, 1, 2, executable=unpatched()) as nodes, other_site(nodes) as site:
+    (tmp_path / "new").mkdir()
+    with (
+        Nodes(tmp_path, 1, 2, executable=unpatched()) as nodes,
+        # It never had a bucket. An unpatched server can recreate one that is deleted while it starts.
+        Nodes(tmp_path / "new", 1, 2, executable=unpatched(), standalone=["drive"]) as site,
+    ):
         bucket = nodes.bucket(locked=True)
         must(nodes.set(1, bucket, "object-lock", DEFAULT_RETENTION))
-        empty(site)
         sites = [{"name": "old", **account(nodes)}, {"name": "new", **account(site)}]
         module(nodes, "site_replication", name="old", sites=sites)
         assert default_retention(nodes, bucket) == default_retention(site, bucket) == "COMPLIANCE"
