@@ -963,3 +963,246 @@ releases:
         name: bucket_rewind
         namespace: ''
     release_date: '2026-12-30'
+  1.4.0:
+    changes:
+      bugfixes:
+        - A drill or a rebuild could make an undone delete or upload current again.
+          The steps name such keys, and ask for ``minio_recovery_keep``.
+        - A grant on a folder works with pyarrow, pandas and s3fs at that folder.
+          It also allows reading the key with the folder's name.
+        - A manifest variable, or a key in it, that is defined twice for one group
+          or host is refused. Prune could delete the users of the first definition.
+        - A missing service account whose ``expiration`` has passed is skipped with
+          a warning. It failed configure.yml and failover.yml.
+        - In AWX, a bucket or prefix such as ``0042`` stays text. Rewind could restore
+          other keys.
+        - Preflight suggests only layouts that it accepts.
+        - The manual, the runbook and ``verify.yml`` give ``mc`` with its full path,
+          because Red Hat's ``sudo`` does not search ``/usr/local/bin``.
+        - The node exporter accepts ``minio_server_networks``, as the firewall does.
+        - While all nodes of an unpatched cluster stopped, as in a takeover on the
+          same hosts, clients without a load balancer could get a false 404, or an
+          acknowledged delete that deleted nothing. The servers now hold these clients
+          first.
+        - With site replication, rebuild.yml fills whichever site is empty. It advised
+          destroying the site that had the data.
+        - console - a bucket's users are right, and event and replication rules can
+          be deleted.
+        - console - a zip is complete or fails, and follows Rewind. An object shows
+          all its versions (DATA-82).
+        - console - unchanged dialogs keep a Deny, a token, a tag filter and a quota.
+          A new password leaves a user disabled (DATA-83).
+        - console - unchanged dialogs keep versioning, anonymous rules, retention
+          and compression as they are.
+        - destroy.yml - removes the APT source of a Grafana mirror on Ubuntu 22.04.
+        - destroy.yml - stops Grafana before it removes the package. On Red Hat's
+          family, it failed to delete the running Grafana's user.
+        - drift.yml keeps the differences of the manifest if one of its objects fails.
+        - failback.yml locks the applications out only when the primary has the objects,
+          and lets them in again after any failure.
+        - failover.yml does not depend on the primary's tunnel (``minio_standby.proxy_command``).
+        - heal - an object that a drive cannot check counts as failed.
+        - heal - on an unpatched build, the repair of bucket settings reports a node
+          that is still starting, instead of skipping it.
+        - minio_backup - backups can be made in FIPS mode. They now use a SHA-384
+          KDF for EC recipients, and OAEP for RSA recipients.
+        - minio_grafana - ``grafana_version`` can downgrade Grafana.
+        - minio_grafana - a second cluster gets its own data source in a shared Grafana.
+          ``#`` and ``;`` in ``minio_grafana_settings`` stay part of the value.
+        - minio_grafana - bucket sizes cover more than 100 buckets, rates follow ``minio_prometheus_interval``,
+          and no object counts twice in "Objects by size".
+        - minio_host - ``destroy.yml`` works while firewalld is stopped.
+        - minio_host - with firewalld, the ports open in the zones in which the other
+          hosts and the clients arrive, not only in the default zone.
+        - minio_lb - a restart of nginx cuts no transfer, also when a package update
+          or needrestart causes it. needrestart no longer moves the VIP.
+        - minio_lb - nginx accepts the configuration for more than 30 nodes. It failed
+          with ``could not build map_hash``.
+        - minio_lb - nginx accepts the configuration on ARM kernels with 64 KiB pages.
+          It failed with ``zone "minio_s3" is too small``.
+        - minio_lb - under SELinux, nginx can read the marker for a nearly full disk.
+        - minio_lb - views of the console's login page do not count against the limit
+          of ten logins a minute.
+        - minio_preflight - a disabled ufw, as on Ubuntu, no longer hides a closed
+          port.
+        - minio_preflight - on Red Hat's family, a second run no longer fails because
+          of the sample configuration in keepalived's package.
+        - minio_prometheus - ``MinioBackupTooOld`` reported an age of decades if no
+          backup had ever succeeded.
+        - minio_prometheus - ``MinioReplicationBacklog`` could not reach its threshold,
+          and ``MinioVersionSkew`` missed two builds of one release.
+        - minio_prometheus - a dead host sends one message. ``MinioDriveOffline``
+          names node and drive. Slow uploads raise no latency alert.
+        - modules - a time after the year 9999 in UTC gets an error, not a traceback.
+        - move.yml rejects a running old server whose deployment ID differs from the
+          inventory, before it copies.
+        - move_live.yml completes an initial sync that failed or was interrupted.
+          A second run left out root's service accounts and disabled accounts.
+        - policy, bucket - conditions work with an IPv4 address in IPv6 notation,
+          and with a year below 1000.
+        - report.yml can say "Healthy" on the default build, and omits accepted advisories.
+        - restart.yml - names the nodes that got neither ``minio_server_maintenance_tasks``
+          nor a reboot, because they were down or restarted together.
+        - restore - if OpenSSL's FIPS mode rejects an older backup, the module decrypts
+          it with the default provider, and warns.
+        - rewind.yml refuses a time at which the bucket was empty (``minio_rewind_allow_empty``),
+          and keeps the header ``Expires``. It prints the undo time first, and keeps
+          that time after an interruption.
+        - server - LDAP users with a long or non-Latin DN can log in.
+        - server - ListBuckets has pages, GetObjectAttributes reports parts as they
+          were uploaded, and a failed decryption gets 500 (DATA-80).
+        - server - S3 Select keeps quoted line breaks (DATA-81).
+        - server - ``mc tag set`` and the console can tag an object. A request with
+          an unsigned payload got HTTP 500.
+        - server - ``s3cmd cp``, minio-js and exclusive writes of s3fs work with the
+          grants. An expired key can be created with ``If-None-Match``.
+        - server - a Kafka target with ``batch_size`` no longer gets a single event
+          again at each ``batch_commit_timeout`` (DATA-91).
+        - server - a bucket in ``minio_prometheus_buckets`` could get the request
+          counters of another one.
+        - server - a listing of versions no longer skips an object if the previous
+          page's last key is deleted, as when a client empties a bucket. A page of
+          hidden entries no longer ends a listing, and listings with a delimiter other
+          than ``/`` end (DATA-90). As in S3, listings omit a common prefix that does
+          not sort after the marker. The modules that compare or rewind buckets avoid
+          the skip on other builds, too, unless the versions of one key fill a page.
+        - server - a node that was cut off rejects deleted and disabled users, also
+          if another node fails before the repair (DATA-89). It also drops the detached
+          policy of an LDAP user.
+        - server - a repair or heal is done only if each part was checked, and an
+          unreadable shard is rewritten (DATA-73, DATA-74). Run a deep ``heal.yml``
+          after the update.
+        - server - after another build has run, a node compares all objects instead
+          of trusting its journal (DATA-75).
+        - server - decommission and rebalance remove an object only when each drive
+          of the target has it.
+        - server - each new drive is healed, also if it comes seconds after another
+          one, or if the node crashes during its format (DATA-88). ``replace_node.yml``
+          could wait in vain for a host with several drives.
+        - server - events in a ``queue_dir`` survive stops, crashes and power losses.
+          No target, refused event or damaged file blocks others (DATA-78, DATA-79).
+        - server - listings omit no object that moves between pools (DATA-85).
+        - server - locked versions, and buckets that looked empty, survive hosts that
+          ran from old snapshots (DATA-76, DATA-77).
+        - server - the repair of a bucket is retried until a full drive has created
+          it (DATA-87).
+        - server - the usable capacity follows the fullest drive of each pool, and
+          wrong keys raise ``MinioRequestsRejected``.
+        - server - uploads survive a decommission, and a bulk delete adds one delete
+          marker to a key in several pools (DATA-86).
+        - site_replication - ending the replication also removes a leftover rule whose
+          target is gone. Such a rule could outlive ``move_live.yml``.
+        - verify.yml accepts pools with different write quorums.
+      deprecated_features:
+        - The internal filter ``new_drives``, which no role uses, will be removed
+          in 2.0.0.
+      minor_changes:
+        - A host can be in several pools, so a cluster grows by a drive in each host,
+          or by a fourth host. A pool can have its own ``set_size``.
+        - A single host with two drives or more grows to three hosts (``docs/single_host.md``).
+        - Applications keep writing during decommission.yml and rebalance.yml, if
+          all nodes run the default build.
+        - The guides describe the default build, and ``docs/other_builds.md`` has
+          all that differs on Silo, upstream and older patch sets. ``docs/buckets.md``
+          explains public buckets, versioning, lifecycle rules and tiers, and ``docs/untested.md``
+          lists what is not tested.
+        - The sample ``inventories/backup`` installs a backup site of one host, where
+          no credential of the cluster can remove a version. ``retrieve.yml`` brings
+          back an object, a bucket or all buckets. The report lists the buckets without
+          a second copy.
+        - Your own Prometheus can monitor the cluster, with the group ``minio_exporters``
+          and ``minio_prometheus_export_dir``.
+        - adopt.yml names each flag of the old servers that it leaves out, such as
+          ``--sftp``.
+        - adopt.yml takes over a cluster with several pools in place.
+        - awx.yml creates the templates Add a pool, Remove a pool, Deploy, Restore
+          and Resync. The execution environment pins Ansible and its collections.
+        - benchmark.yml measures drives, network and S3, and names the bottleneck.
+        - compare.yml compares all that the manifest replicates. ``failover.yml --check``
+          is a readiness report, and fails if the standby is not ready.
+        - config - a new notification target gets a ``queue_dir``, unless you set
+          one or an empty one.
+        - drift.yml lists users, groups, keys, attached policies and public buckets
+          that the manifest does not grant. ``minio_configure_unlisted`` can count
+          them as drift. The module ``apply`` has the option ``unlisted``.
+        - minio_grafana - ``grafana_version`` holds the package against the host's
+          updates. Removing the variable lifts the hold. On Red Hat's family, the
+          role installs dnf's versionlock plugin for it.
+        - minio_host - ``minio_firewall_zones`` chooses the zones of firewalld in
+          which the cluster's ports open.
+        - minio_host - the hosts connect to each other's ports before a drive is formatted.
+          A closed port is named with both hosts, whatever firewall closes it.
+        - minio_lb - ``minio_lb_acme_names`` gets a public certificate that renews
+          itself, beside the private CA.
+        - minio_lb - ``minio_lb_directives`` adds your own nginx directives.
+        - minio_preflight - rejects an OS family without settings in the roles, and
+          a ``/usr/bin/python3`` older than 3.9.
+        - minio_prometheus - ``minio_prometheus_heartbeat`` lets an outside service
+          notice when the monitoring stops.
+        - minio_prometheus - new alerts ``MinioDriveErrors``, ``MinioNodeRestarting``
+          and ``MinioBucketNearQuota``.
+        - minio_prometheus - several monitors send each message once, and the sample
+          has two. They use port 9148, TCP and UDP. If you use your own firewall,
+          open it between the monitors and close it to others.
+        - minio_release_corrections - a pinned collection version keeps its Go version
+          and libraries. A change of them gives the default build a new name.
+        - minio_server - ``minio_server_set_aside_days`` sets how long set-aside data
+          stays.
+        - replication_resync - the action ``initial_sync`` finishes the initial sync
+          of a replicated site.
+        - restart.yml - hands the VIP over before ``minio_server_maintenance_tasks``
+          run.
+        - rewind.yml takes ``minio_rewind_key``, and times as ``mc ls`` prints them.
+        - server - GETs need less CPU time.
+        - server - a download delays a write of its key by five seconds at most. A
+          download of several parts can then break off.
+        - server - repairs fetch no deletion records, and apply many missed deletes
+          of versions in one write.
+        - site.yml, restart.yml - restart each service that runs a binary or library
+          which an OS update has replaced. ``drift.yml`` reports these services.
+        - tests - ``make test-release`` runs the suites that a release must pass,
+          and ``make test-status`` lists those that have not passed on today's inputs.
+          The record is ``tests/results.json`` instead of ``build/suites.tsv``. Long
+          searches for faults run only in ``make test-nightly``.
+        - tests - the scenario ``tls`` is part of ``operations``. ``make molecule``
+          accepts both names.
+        - verify.yml warns of an AMQP target without ``delivery_mode=2`` or ``publisher_confirms``.
+      release_summary: '**Update soon: the server of 1.3.0 and earlier can report
+        damaged data as repaired.** A drive can lack parts after a repair or a deep
+        heal, so that the next failure loses the object. A new drive can stay unhealed.
+        After a network partition, a node can keep revoked access. A ``read-write``
+        account can remove all versions with a forced delete. Hosts that start from
+        old snapshots can destroy locked versions, a restart can lose queued notifications,
+        and listings can omit objects. This release patches those faults, but it cannot
+        bring back lost versions. After ``site.yml``, run a deep ``heal.yml``, and
+        compare important buckets with a backup or a second site. ``docs/update.md``
+        has the steps, and ``docs/patches.md`` lists each fault.'
+      security_fixes:
+        - server - a forced delete in a versioned bucket needs ``s3:DeleteObjectVersion``.
+          A ``read-write`` account could remove all versions (DATA-84).
+        - server - a policy with ``NotAction`` is enforced on every node, and no longer
+          stops backups. A repeated key gets 400 (ORACLE1-2026-006).
+        - server - an unreadable account or policy stops no other, and denies the
+          affected requests. ``verify.yml`` names it (ORACLE1-2026-007).
+        - server - built with go-jose 4.1.9 and sftp 1.13.13.
+        - server - revoking STS tokens reaches all nodes (ORACLE1-2026-008). A batch
+          job needs permissions on its bucket (ORACLE1-2026-009).
+        - server - with site replication, a user or key that is disabled while a site
+          is down is disabled there when it returns (ORACLE1-2026-010).
+    fragments:
+      - backup-fips.yml
+      - errors-are-no-success.yml
+      - frozen_sets.yml
+      - grafana-version.yml
+      - growth.yml
+      - manual.yml
+      - new-drives-filter.yml
+      - nginx_page_sizes.yml
+      - operator-truth.yml
+      - platforms.yml
+      - recovery.yml
+      - sudo-mc.yml
+      - summary.yml
+      - takeover.yml
+      - test-results.yml
+    release_date: '2027-01-04'
