@@ -352,7 +352,8 @@ def variables_page() -> str:
 def patch_sets_page() -> str:
     source = "patches/versions.yml"
     rows = [
-        f"| `{version}` | `{record['build']}` | `{record['sha256']}` |"
+        f"| `{version}` | `{record['build']}` | "
+        + (f"`{record['sha256']}` |" if "sha256" in record else "not recorded |")
         for version, record in yaml.safe_load((ROOT / source).read_text()).items()
         if "build" in record
     ]

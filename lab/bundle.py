@@ -30,6 +30,8 @@ from containers import CACHE, ROOT, LabError, native_arch, run, step
 
 INSIDE = ROOT / "bundle"
 SUMS = "SHA256SUMS"
+LOCAL_GO = "local-go"
+IS_LOCAL = "from plugins.module_utils._release import toolchain; print(toolchain.is_local())"
 # Packages that the roles install on Debian and Ubuntu, and that Ansible needs on the hosts.
 PACKAGES = (
     "python3-cryptography nftables iproute2 xfsprogs openssl nginx keepalived prometheus prometheus-alertmanager "
@@ -119,6 +121,11 @@ def binaries(to: Path, architectures: list[str]) -> None:
         # Do not bundle dotfiles from the binary cache: they are locks and temporary files of running or interrupted builds.
         hidden = shutil.ignore_patterns(".*")
         shutil.copytree(CACHE.parent / "artifacts", to / "artifacts", ignore=hidden)
+    if run(str(ROOT / ".venv/bin/python"), "-c", IS_LOCAL, cwd=ROOT) == "True":
+        (to / LOCAL_GO).touch()
+        print(
+            "GOTOOLCHAIN=local: the binaries can differ from the released ones (docs/releases.md)"
+        )
 
 
 def make(file: Path, architectures: list[str]) -> None:
@@ -185,8 +192,10 @@ def install() -> None:
         )
     with step("Copy the binaries into the artifact cache"):
         shutil.copytree(INSIDE / "artifacts", CACHE.parent / "artifacts", dirs_exist_ok=True)
+    # The controller accepts a binary from another Go than the pinned one only with this setting.
+    setting = "GOTOOLCHAIN=local " * (INSIDE / LOCAL_GO).exists()
     print(
-        f"Next, install the cluster: .venv/bin/ansible-playbook site.yml -i inventories/prod -e minio_packages={INSIDE}/packages.tar"
+        f"Next, install the cluster: {setting}.venv/bin/ansible-playbook site.yml -i inventories/prod -e minio_packages={INSIDE}/packages.tar"
     )
 
 

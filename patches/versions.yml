@@ -1,6 +1,6 @@
 ---
 # The released versions of the collection, oldest first. Written by `make release`.
-# build, sha256: the name of the version's server, and its checksum for amd64.
+# build, sha256: the name of the version's server, and its checksum for amd64 if the pinned Go built it.
 # content: a hash of the files in the archive. commit: for a version without a Git tag.
 0.1.0:
   commit: 5cc2ea1
@@ -19,6 +19,7 @@
   build: RELEASE.2026-02-12T20-18-48Z.oracle1.70d6e46b
   sha256: bc3f8b2db158dadaa91eba431b5a91dde8edac81b4e672024e0e85967a5ff50e
 1.4.0:
+  commit: dfdd48cf
   build: RELEASE.2026-02-12T20-18-48Z.oracle1.67161c85
   sha256: 45f0827c22d8c7b4c18c037c321f336f80609c1d79143878042472f49c96bae2
   content: 6262b5e634cca5f7cf79a1cc936ced8afb72113126e6b3dea9b64f6aa841dd4f

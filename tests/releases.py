@@ -17,9 +17,12 @@ ROOT = Path(__file__).resolve().parents[1]
 # Scripts import this module without pytest's or the Makefile's settings.
 sys.path.insert(0, str(ROOT / "collections"))
 
+from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import releases  # noqa: E402
 
 ROLE = ROOT / "roles/minio_cluster"
+# For controllers in containers, which get their binaries from this machine's cache.
+GOTOOLCHAIN = "local" if toolchain.is_local() else "auto"
 DEFAULTS = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
 DEFAULT: str = DEFAULTS["minio_release"]
 # The record of each released version of the collection, oldest first.
@@ -46,3 +49,17 @@ def check_out(commit: str, folder: Path) -> None:
     """Extract the collection at a commit into an existing folder."""
     archive = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, capture_output=True)
     subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)
+    catalogue = folder / "plugins/module_utils/_release/catalogue.py"
+    if (
+        toolchain.is_local()
+        and catalogue.exists()
+        and not catalogue.with_stem("toolchain").exists()
+    ):
+        # 1.0.0 to 1.4.0 would download their pinned Go. Pin the installed one, which keeps their build names.
+        text, pin = catalogue.read_text(encoding="utf-8"), 'raw.get("go") or GO_VERSION'
+        assert pin in text
+        go = toolchain.find(
+            None, text.partition('GO_VERSION = "')[2].partition('"')[0], folder, print
+        )
+        catalogue.write_text(text.replace(pin, repr(go.version.removeprefix("go"))), "utf-8")
+        print(f"{commit} builds with {go.version}, so its checksums are not the released ones")

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from plugins.module_utils._release import go as golang
-from plugins.module_utils._release import patches
+from plugins.module_utils._release import patches, toolchain
 from plugins.module_utils._release.binary import controller_architecture
 from plugins.plugin_utils._server import patch_sets
 
@@ -50,7 +50,7 @@ class Server:
         self.build, self.folder = self.entry.build, folder
         self.versions = patches.modules(map(patches.read, self.files))
         self.tree = Tree(folder, CURRENT, self.versions)
-        self.go = golang.find(None, self.build.go, CACHE, print)
+        self.go = toolchain.find(None, self.build.go, CACHE, print)
         self.environment = golang.build_environment(
             self.go, controller_architecture(), CACHE, ROOT / "build/gopath", True
         )
@@ -78,7 +78,7 @@ class Server:
             sources[module] = Path(found["Dir"])
         self.tree.create(sources, self.files)
         replaced = "".join(f"replace {name} => ./{name.replace('/', '_')}\n" for name in sources)
-        (self.folder / "go.mod").write_text(golang.go_mod(self.build) + replaced)
+        (self.folder / "go.mod").write_text(golang.go_mod(self.go, self.build) + replaced)
         # Complete go.mod and go.sum, so that editors and a plain `go build` work.
         module = self.build.module
         self._go("list", "-deps", "-test", module, f"{module}/cmd", quiet=True)

@@ -50,11 +50,15 @@ def _record(versions: dict[str, dict[str, str]]) -> None:
     frozen.write(VERSIONS, "".join(heading) + yaml.safe_dump(versions, sort_keys=False))
 
 
-def checksum(server: catalogue.Entry) -> str:
-    """Build the server for amd64, or take it from the cache."""
+def checksum(server: catalogue.Entry) -> str | None:
+    """Build the server for amd64, or take it from the cache. None without the pinned Go."""
     options = artifacts.Options(Path("~/.cache/oracle1.minio").expanduser(), source="build")
     print(f"Building {server.release}; see {options.log_file}", flush=True)
-    return artifacts.ensure(server, "amd64", options)[0]["sha256"]
+    artifact, _changed, deviations = artifacts.ensure(server, "amd64", options)
+    if deviations:
+        print(*deviations, "No checksum was recorded for this release.", flush=True)
+        return None
+    return artifact["sha256"]
 
 
 def _inputs(server: catalogue.Entry) -> tuple[Any, ...]:
@@ -71,7 +75,9 @@ def freeze(version: str) -> dict[str, str]:
     shutil.rmtree(folder, ignore_errors=True)
     default = frozen.server("all")
     assert default.build
-    record = {"build": default.release, "sha256": checksum(default)}
+    record = {"build": default.release}
+    if sha256 := checksum(default):
+        record["sha256"] = sha256
     pins = {"go": default.build.go, "libraries": default.build.libraries}
     frozen.write_series(folder, dataclasses.replace(patch_sets.read(CURRENT), pins=pins))
     if _inputs(frozen.server(version)) != _inputs(default):

@@ -141,6 +141,14 @@ def test_fix_of_a_patch_is_released_by_one_command(clone: Path, tmp_path: Path) 
     refused(clone, f"{NEW} is already released, with other content")
 
 
+def test_release_with_another_go_records_no_checksum_and_says_so(clone: Path) -> None:
+    built = "release.artifacts.ensure = lambda *_: ({'sha256': 'f' * 64}, True, ['Other Go.'])"
+    said = succeeds(clone, re.sub("release.checksum = .*", built, RELEASE))
+    assert "Other Go. No checksum was recorded" in said
+    assert "sha256" not in yaml.safe_load((clone / "patches/versions.yml").read_text())[NEW]
+    assert "not recorded" in (clone / "docs/reference/patch_sets.md").read_text()
+
+
 @pytest.mark.parametrize(
     ("version", "message"),
     [("1.3.0", "already released"), ("1.2.9", "Raise the version"), ("2.0", "Use the form")],

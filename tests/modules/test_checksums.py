@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
+from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import (
     Options,
     ensure,
@@ -29,7 +29,7 @@ def test_minio_source_code_with_a_wrong_checksum_is_not_built(tmp_path, monkeypa
     catalogue = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())[
         "catalogue"
     ]
-    go = golang.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
+    go = toolchain.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
     client = next(
         parse_entry(raw) for raw in catalogue if raw["component"] == "client" and raw.get("build")
     )

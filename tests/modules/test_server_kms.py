@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import go as toolchain
+from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import GO_VERSION
 from ansible_collections.oracle1.minio.plugins.modules import kms_key
 from tests.modules.checks import round_trip

@@ -23,7 +23,7 @@ from pathlib import Path
 
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue, toolchain
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from tests.releases import ROOT, builds
 
@@ -81,7 +81,7 @@ def server(release: str) -> Path:
         ]
     ).expanduser()
     arch = catalogue.architecture(platform.machine())
-    go = golang.find(None, entry.build.go, cache, print)
+    go = toolchain.find(None, entry.build.go, cache, print)
     home = (
         cache
         / "moved-clock"
@@ -94,9 +94,9 @@ def server(release: str) -> Path:
     return home / entry.binary
 
 
-def build(entry: catalogue.Entry, arch: str, go: golang.Go, cache: Path, work: Path) -> Path:
+def build(entry: catalogue.Entry, arch: str, go: toolchain.Go, cache: Path, work: Path) -> Path:
     environment = golang.build_environment(go, arch, cache, work / "gopath", True)
-    # Work on a copy of the Go toolchain. The original is in Go's module cache, whose files a build overlay cannot replace.
+    # Work on a copy of the Go toolchain. The original can be in Go's module cache, whose files a build overlay cannot replace.
     root = work / "goroot"
     real = subprocess.check_output([go.executable, "env", "GOROOT"], env=environment, text=True)
     shutil.copytree(real.strip(), root, copy_function=shutil.copy)

@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain
 from tests.support import ROOT
 from tests.support.collection.credentials import MASTER, secret
 from tests.support.load import Load
@@ -114,6 +115,8 @@ class Controller:
                 "HOME": str(self.home),
                 "ANSIBLE_NOCOLOR": "1",
                 "PIP_COMPILE": "0",
+                # A setting of `go env -w` is in the real home directory.
+                **({"GOTOOLCHAIN": "local"} if toolchain.is_local() else {}),
             },
         )
         assert done.returncode == 0, f"{line}\n{done.stdout[-6000:]}"

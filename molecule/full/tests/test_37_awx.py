@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.releases import GOTOOLCHAIN
 from tests.support import ROOT
 from tests.support.collection.awx import JOB, write_script
 from tests.support.collection.credentials import MASTER
@@ -184,6 +185,7 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
         "PYTHONPATH": str(runner / "lib"),
         "PATH": f"{runner}/lib/bin:/usr/bin:/bin",
         "HOME": "/home/runner",
+        "GOTOOLCHAIN": GOTOOLCHAIN,
         "LC_ALL": "C.UTF-8",
         "ANSIBLE_COLLECTIONS_PATH": f"/runner/project/collections:{collections}",
     }

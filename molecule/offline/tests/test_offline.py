@@ -9,6 +9,7 @@ import tarfile
 
 import bundle
 
+from tests.releases import GOTOOLCHAIN
 from tests.support import ROOT
 from tests.support.collection.credentials import MASTER
 from tests.support.scenario.hosts import GROUPS, LAB, NODES, SCENARIO
@@ -30,6 +31,8 @@ def inside(*argv: str, ok: bool = True) -> str:
             "HOME=/root",
             "--env",
             "LC_ALL=C.UTF-8",
+            "--env",
+            f"GOTOOLCHAIN={GOTOOLCHAIN}",
             CONTROLLER,
             *argv,
         ],

@@ -17,6 +17,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.releases import GOTOOLCHAIN
 from tests.support import ROOT
 from tests.support.collection.credentials import MASTER, secret
 from tests.support.scenario.hosts import NODES, PATIENCE, PLAN, SCENARIO, STATE
@@ -120,6 +121,7 @@ def test_run_with_the_oldest_or_newest_supported_ansible_core_changes_nothing(li
         "PYTHONPATH": str(libraries),
         "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
         "HOME": "/root",
+        "GOTOOLCHAIN": GOTOOLCHAIN,
         "LC_ALL": "C.UTF-8",
         "ANSIBLE_COLLECTIONS_PATH": f"{ROOT}/collections:{collections}",
         "MOLECULE_EPHEMERAL_DIRECTORY": str(STATE),

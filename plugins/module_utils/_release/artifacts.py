@@ -15,9 +15,10 @@ from typing import Any
 
 from .._common.basics import sha256
 from . import go as golang
+from . import toolchain
 from .binary import controller_architecture, verify
 from .cache import Slot, no_space
-from .catalogue import Entry, ReleaseError, architecture, parse, resolve
+from .catalogue import BuildError, Entry, ReleaseError, architecture, parse, resolve
 from .download import DownloadError, fetch
 from .patches import digest, read
 
@@ -149,17 +150,25 @@ def _make(
         return binary, {"url": url}
     if not entry.build:
         raise ReleaseError(f"{entry.release} cannot be built from source")
-    go = golang.find(options.go, entry.build.go, options.cache, options.log)
-    binary = golang.build(
-        entry,
-        arch,
-        go,
-        work,
-        options.cache,
-        options.log_file,
-        options.checksum_database,
-        options.log,
-    )
+    try:
+        go = toolchain.find(options.go, entry.build.go, options.cache, options.log)
+        binary = golang.build(
+            entry,
+            arch,
+            go,
+            work,
+            options.cache,
+            options.log_file,
+            options.checksum_database,
+            options.log,
+        )
+    except BuildError as error:
+        # Under `auto`, an existing download has failed already.
+        offered = options.source == "build" and arch in entry.downloads
+        raise ReleaseError(
+            f"{error}. To skip the build, {'set minio_release_source: download, or ' * offered}"
+            "name a binary in minio_release_files (docs/releases.md, 'Use binaries that you have')"
+        ) from error
     names = [Path(path).stem for path in entry.build.patches]
     return binary, {"go_version": go.version, **({"corrections": names} if names else {})}
 
@@ -204,11 +213,34 @@ def _make_first(
     raise AssertionError("origins() returns at least one origin")
 
 
+def _go_version(record: Mapping[str, Any]) -> str | None:
+    return (record.get("made") or {}).get("go_version")
+
+
+def _cached(
+    slot: Slot, entry: Entry, wanted: list[dict[str, Any]], options: Options
+) -> dict[str, Any] | None:
+    """Return the record of the cached binary, unless this controller has a better Go for it."""
+    record = slot.read(wanted)
+    if not record or not entry.build or not (used := _go_version(record)):
+        return record
+    if slot.root == SHARED:
+        # The author of the execution environment has chosen its Go.
+        return record if toolchain.same_line(used, entry.build.go) else None
+    return record if toolchain.is_current(used, options.go, entry.build.go, options.cache) else None
+
+
+def _deviations(entry: Entry, arch: str, record: Mapping[str, Any]) -> list[str]:
+    used = _go_version(record)
+    text = toolchain.deviation(used, entry.build.go) if used and entry.build else None
+    return [f"{entry.binary} {entry.release} for {arch} was {text}"] if text else []
+
+
 def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], bool, list[str]]:
     """Put a release's binary into the cache if needed. Return (its details, changed, warnings)."""
     wanted = origins(entry, arch, options)
     shared, slot = Slot(SHARED, entry, arch), Slot(options.cache, entry, arch)
-    if shared.read(wanted):
+    if _cached(shared, entry, wanted, options):
         slot = shared
 
     def artifact(record: Mapping[str, Any] | None) -> dict[str, Any]:
@@ -222,18 +254,18 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
             "source": record["origin"]["source"] if record else wanted[0]["source"],
         }
 
-    record = slot.read(wanted)
+    record = _cached(slot, entry, wanted, options)
     if record:
-        return artifact(record), False, []
+        return artifact(record), False, _deviations(entry, arch, record)
     if options.dry_run:
         return artifact(None), True, []
     try:
         with slot.lock(options.log):
             # Check the cache again: another playbook run may have added the binary while this run
             # waited for the lock.
-            record = slot.read(wanted)
+            record = _cached(slot, entry, wanted, options)
             if record:
-                return artifact(record), False, []
+                return artifact(record), False, _deviations(entry, arch, record)
             record = _make_first(entry, arch, wanted, options, slot)
     except OSError as error:
         if error.errno == errno.ENOSPC:
@@ -242,7 +274,7 @@ def ensure(entry: Entry, arch: str, options: Options) -> tuple[dict[str, Any], b
             f"{error.filename or options.cache}: {error.strerror}. The cache must be writable and "
             "on a healthy file system; otherwise set minio_release_cache_dir to another directory"
         ) from error
-    return artifact(record), True, record["warnings"]
+    return artifact(record), True, record["warnings"] + _deviations(entry, arch, record)
 
 
 def ensure_all(

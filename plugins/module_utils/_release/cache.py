@@ -40,22 +40,16 @@ class Slot:
         self.directory = self.parent / arch
         self.path = self.directory / entry.binary
         self.arch = arch
-        self._go = f"go{entry.build.go}" if entry.build else None
         self._prefix = f".{arch}."
 
     def read(self, wanted: list[dict[str, Any]]) -> dict[str, Any] | None:
         """Return the cached binary's metadata, if the binary came from one of the `wanted` sources.
 
-        Returns None if the binary is missing, has a wrong checksum, or was built with a Go version
-        other than the pinned one. Such a build would differ from other controllers' builds.
+        Returns None if the binary is missing or has a wrong checksum.
         """
         try:
             record = json.loads((self.directory / RECORD).read_text(encoding="utf-8"))
-            if (
-                record["origin"] in wanted
-                and record["made"].get("go_version", self._go) == self._go
-                and record["sha256"] == sha256(self.path)
-            ):
+            if record["origin"] in wanted and record["sha256"] == sha256(self.path):
                 return record
         except (OSError, ValueError, KeyError, TypeError):
             pass

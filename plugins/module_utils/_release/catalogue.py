@@ -35,6 +35,10 @@ class ReleaseError(Exception):
     """An error for the user. The message states the problem and the fix."""
 
 
+class BuildError(ReleaseError):
+    """A failed build that a binary from another source would avoid."""
+
+
 @dataclass(frozen=True)
 class Build:
     """How to build a release. The Go version is pinned so that builds are reproducible.

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue
+from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue, toolchain
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from tests import releases
 from tests.support import ROOT
@@ -30,14 +30,14 @@ def go(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., None]:
     """Return a function that runs Go in the checker's module, with the Go version of the default release."""
     entries = catalogue.parse(releases.builds()["entries"])
     version = catalogue.resolve(entries, "server", releases.installed()).build.go
-    toolchain = golang.find(None, version, CACHE, print)
+    found = toolchain.find(None, version, CACHE, print)
     # Go's checksum database is not needed for this build, because go.sum pins every module.
     environment = golang.build_environment(
-        toolchain, ARCH, CACHE, tmp_path_factory.mktemp("gopath"), checksum_database=False
+        found, ARCH, CACHE, tmp_path_factory.mktemp("gopath"), checksum_database=False
     )
 
     def run(*words: str) -> None:
-        subprocess.run([toolchain.executable, *words], cwd=HERE, env=environment, check=True)
+        subprocess.run([found.executable, *words], cwd=HERE, env=environment, check=True)
 
     return run
 

@@ -6,12 +6,16 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import subprocess
 import sys
+import warnings
 from pathlib import Path
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain
+from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets
 from tests.releases import FROZEN, VERSIONS
 from tests.support import ROOT
 
@@ -23,4 +27,13 @@ def test_released_set_builds_the_same_bytes(version: str, tmp_path: Path) -> Non
     variables = f"{{minio_release_corrections: [{version}], minio_release_cache_dir: {tmp_path}}}"
     subprocess.run([sys.executable, ROOT / "tests/binaries.py", "amd64", variables], check=True)
     (built,) = tmp_path.glob("artifacts/server/*/amd64/minio")
-    assert hashlib.sha256(built.read_bytes()).hexdigest() == VERSIONS[version]["sha256"]
+    assert built.parents[1].name == VERSIONS[version]["build"]
+    used = json.loads(built.with_name("artifact.json").read_bytes())["made"]["go_version"]
+    if deviation := toolchain.deviation(
+        used, patch_sets.read(ROOT / "patches" / version).pins["go"]
+    ):
+        warnings.warn(f"{version} was {deviation}", stacklevel=1)
+    elif "sha256" not in VERSIONS[version]:
+        warnings.warn(f"{version} has no recorded checksum, so none was compared", stacklevel=1)
+    else:
+        assert hashlib.sha256(built.read_bytes()).hexdigest() == VERSIONS[version]["sha256"]

@@ -23,7 +23,11 @@ import pytest
 from tests import releases
 
 # isort: split
-from ansible_collections.oracle1.minio.plugins.module_utils._release import catalogue, patches
+from ansible_collections.oracle1.minio.plugins.module_utils._release import (
+    catalogue,
+    patches,
+    toolchain,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
 from ansible_collections.oracle1.minio.plugins.module_utils._release.binary import (
     controller_architecture,
@@ -104,7 +108,7 @@ class Source:
 
     def __init__(self, work: Path, wanted: Sequence[str]) -> None:
         build = build_of(wanted)
-        self.work, self.go = work, golang.find(None, build.go, CACHE, print)
+        self.work, self.go = work, toolchain.find(None, build.go, CACHE, print)
         self.environment = golang.build_environment(
             self.go, controller_architecture(), CACHE, work / "gopath", True
         )

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._release import go as golang
+from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import Options
 from ansible_collections.oracle1.minio.plugins.module_utils._release.cache import remove
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import GO_VERSION
@@ -48,13 +48,13 @@ def role():
 @pytest.fixture(scope="session")
 def go():
     """The Go toolchain that a build on this machine would use."""
-    return golang.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
+    return toolchain.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
 
 
 @pytest.fixture(scope="session")
 def frozen_go():
     """The Go toolchain of the first frozen sets."""
-    return golang.find(None, "1.26.12", Path("~/.cache/oracle1.minio").expanduser(), print)
+    return toolchain.find(None, "1.26.12", Path("~/.cache/oracle1.minio").expanduser(), print)
 
 
 @pytest.fixture
@@ -69,5 +69,6 @@ def tiny(tmp_path, monkeypatch, options, go):
         monkeypatch.setenv(key, value)
     options.checksum_database = False
     options.go = go.executable
-    yield entry(commit="0123456789ab", build={"module": TINY_MODULE, "version": TINY_VERSION})
+    build = {"module": TINY_MODULE, "version": TINY_VERSION, "go": toolchain.number(go.version)}
+    yield entry(commit="0123456789ab", build=build)
     remove(tmp_path / "mod")
