@@ -214,6 +214,7 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
             "```yaml",
             f"- name: {play['name']}",
             f"  hosts: {hosts}",
+            "  strategy: linear",
             *(f"  {key}: true" for key in ("become", "any_errors_fatal") if play.get(key)),
             "  roles:",
             f"    - role: {COLLECTION}.{role}",

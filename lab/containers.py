@@ -250,25 +250,28 @@ class Lab:
         self.dir.mkdir(parents=True, exist_ok=True, mode=0o700)
         self.check_room(hosts)
         image, key = self.image(), self.key()
-        if not run("docker", "network", "ls", "-q", "-f", f"name=^{self.network}$"):
-            wiring = [*self.wiring, *(["--internal"] if self.definition.get("internal") else [])]
-            run(
-                "docker",
-                "network",
-                "create",
-                "--label",
-                self.label,
-                "--subnet",
-                self.definition["subnet"],
-                *wiring,
-                self.network,
-            )
+        wiring = [*self.wiring, *(["--internal"] if self.definition.get("internal") else [])]
+        self.create_network(self.network, self.definition["subnet"], *wiring)
+        for name, subnet in self.definition.get("networks", {}).items():
+            self.create_network(f"{self.network}-{name}", subnet)
         with step(f"Start the hosts {', '.join(hosts)}"):
             for host, spec in hosts.items():
                 self.start(host, spec, image, key)
             for host in hosts:
                 self.wait(host)
         self.write_inventory(hosts, key)
+
+    def create_network(self, name: str, subnet: str, *options: str) -> None:
+        if not run("docker", "network", "ls", "-q", "-f", f"name=^{name}$"):
+            run(
+                "docker",
+                "network",
+                "create",
+                f"--label={self.label}",
+                f"--subnet={subnet}",
+                *options,
+                name,
+            )
 
     def inspect(self, template: str) -> list[str]:
         """Run `docker inspect` with a template on this lab's containers, and split the output."""
@@ -372,6 +375,10 @@ class Lab:
             *argv,
             image,
         )
+        for name, address in spec.get("addresses", {}).items():
+            options = f"--ip={address}", f"--alias={host}.{name}.lab.test"
+            network = f"{self.network}-{name}"
+            run("docker", "network", "connect", *options, network, self.container(host))
 
     def wait(self, host: str) -> None:
         """Wait until systemd has booted and sshd listens (3 s, or 60 s if emulated)."""

@@ -12,6 +12,7 @@
 Each drive is a sparse file behind a loop device, and appears in the host as /dev/vdb, /dev/vdc, ...
 "suite" is a Debian suite, or a look-alike such as rocky9 or ubuntu2404 (lookalikes/README.md). Ansible logs in to a look-alike as `ansible`.
 "groups" lists additional inventory groups of a host.
+"networks" has the subnets of further networks by name, and a host's "addresses" its address in each. DNS knows them as HOST.NAME.lab.test.
 "patience" multiplies all timeouts, for emulated hosts.
 "internal": true cuts the hosts off from the internet.
 "dns": false stops containers from resolving each other's names, as on a network without DNS.

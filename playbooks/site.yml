@@ -4,6 +4,7 @@
   ansible.builtin.import_playbook: deploy.yml
   vars:
     __minio_is_part: true
+    __minio_is_site: true
 
 - name: Apply the manifest
   ansible.builtin.import_playbook: configure.yml

@@ -19,7 +19,7 @@ if [ "$(uname -n)" = minio1 ]; then
 fi
 if command -v firewall-cmd > /dev/null; then
   systemctl start firewalld
-  firewall-cmd --permanent --zone=work --add-interface=eth0
+  firewall-cmd --permanent --zone=work --add-interface=eth1
   firewall-cmd --reload
 fi
 

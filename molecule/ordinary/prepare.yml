@@ -3,9 +3,6 @@
   hosts: all
   gather_facts: false
   vars:
-    ansible_user: root
-    ansible_become: false
-    ansible_python_interpreter: /usr/bin/python3
     __molecule_packages:
       minio1: [nginx-light, ufw, iptables, nftables]
       minio2: [firewalld, netbase, nftables]

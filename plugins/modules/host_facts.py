@@ -84,6 +84,12 @@ options:
     type: str
     default: ""
     version_added: 1.1.0
+  packages:
+    description: RPM packages that this host must have, or be able to install.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.5.0
   known:
     description:
       - Facts gathered earlier in this run. If set, they are returned without contacting the host.
@@ -135,6 +141,20 @@ facts:
     refused_client:
       description: Source address of Ansible's SSH connection, if it is outside O(admin_networks).
       type: str
+    ssh_client:
+      description: Source address of Ansible's SSH connection. Empty without O(admin_networks).
+      type: str
+      version_added: 1.5.0
+    admin_networks:
+      description: The value of O(admin_networks).
+      type: list
+      elements: str
+      version_added: 1.5.0
+    unavailable:
+      description: Entries of O(packages) that are neither installed nor in a repository of dnf.
+      type: list
+      elements: str
+      version_added: 1.5.0
     hostname:
       description: The host's own name.
       type: str
@@ -462,6 +482,7 @@ ARGUMENTS = {
     "reached": {"type": "list", "elements": "str", "default": []},
     "clients": {"type": "list", "elements": "str", "default": []},
     "shared_address": {"type": "str", "default": ""},
+    "packages": {"type": "list", "elements": "str", "default": []},
     "known": {"type": "dict", "default": {}},
     "resolve_timeout": {"type": "float", "default": 2},
 }
@@ -470,6 +491,7 @@ ARGUMENTS = {
 def main() -> None:
     start = time.time()
     module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
+    client = system.ssh_client() if module.params["admin_networks"] else ""
     facts = {
         **system.system(),
         "other_python": system.other_python(),
@@ -493,10 +515,10 @@ def main() -> None:
         "running_release": (
             running_release(show("minio.service").pid) if os.path.islink(BINARY) else None
         ),
-        "refused_client": system.outside(
-            system.ssh_client() if module.params["admin_networks"] else "",
-            module.params["admin_networks"],
-        ),
+        "ssh_client": client,
+        "admin_networks": module.params["admin_networks"],
+        "refused_client": system.outside(client, module.params["admin_networks"]),
+        "unavailable": system.unavailable(module.params["packages"]),
         # The addresses to which a TCP connection times out. The 5 s timeout leaves time for a lost
         # SYN packet to be resent twice, after 1 s and 3 s.
         "silent": system.silent(module.params["reached"], 5),

@@ -79,7 +79,7 @@ def main() -> None:
     def run(command: list[str]) -> str:
         code, said, complained = module.run_command(command)
         if code:
-            module.fail_json(msg=f"{' '.join(command)}: {(complained or said).strip()}")
+            module.fail_json(msg=f"{' '.join(command)}: {(said + complained).strip()}")
         return str(said)
 
     def holds() -> bool:

@@ -7,14 +7,17 @@ conditions, loops and variables of every play, include and block that leads to t
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.loader import lookup_loader
 from ansible.template import Templar, trust_as_template
 
 from tests.meta.repository import ROOT
@@ -118,6 +121,30 @@ def holds(conditions: Any, variables: Data) -> bool:
         Templar(LOADER, variables).evaluate_conditional(trust_as_template(str(condition)))
         for condition in (conditions if isinstance(conditions, list) else [conditions])
     )
+
+
+def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
+    """The content that a task of the module `host` gives to a file."""
+    given = {**variables, "files": task.args.get("files", []), "path": path}
+    deferred: list[Data] = []
+
+    def defer(_lookup: Any, terms: list[str], variables: Data, **options: Any) -> list[str]:
+        """Leave a placeholder, so that the templates of other files are not rendered."""
+        deferred.append({"src": terms[0], "options": json.loads(json.dumps(options))})
+        return [f"<template {len(deferred) - 1}>"]
+
+    with mock.patch.object(type(lookup_loader.get("oracle1.minio.template")), "run", defer):
+        files = evaluate("files | selectattr('path', 'eq', path)", given)
+    for file in files:
+        text = file.get("content") or file.get("secret") or json.dumps(file)
+        yield re.sub(
+            r"<template (\d+)>", lambda hit: template(variables, **deferred[int(hit[1])]), text
+        )
+
+
+def template(variables: Data, src: str, options: Data) -> str:
+    given = {**variables, "src": src, "options": options}
+    return evaluate("lookup('oracle1.minio.template', src, **options)", given)
 
 
 class HostVars(Mapping[str, Any]):

@@ -32,6 +32,7 @@ usual:
     endpoint_info: {ok: true}
     cluster_info: {info: {versions: ["2025-09-07T16:13:09Z"], drives: [], buckets: []}}
     command: {rc: 1, stdout: ""}
+    controller_info: {controller: {python: python3, library_error: "", endpoints: [], neighbours: [], own: []}}
     find: {files: []}
     host: {paths: [], stale: []}
     host_facts: {facts: {client: "", certificates: {ca: "", extra: "", certificate: "", key_is_newer: false, authorities: [], files: []}}}

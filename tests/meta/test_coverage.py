@@ -25,6 +25,7 @@ OF_HOSTS = {
     "port_probe",
     "lb_drain",
     "member_info",
+    "controller_info",
     "pool_content_info",
     "endpoint_info",
     "redundancy_info",

@@ -8,16 +8,15 @@ from collections.abc import Iterable, Iterator
 from itertools import tee
 from types import SimpleNamespace
 from typing import Any, NamedTuple
-from unittest import mock
 
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible.plugins.loader import action_loader, lookup_loader
+from ansible.plugins.loader import action_loader
 from ansible.template import Templar
 
 from tests.meta import dry_run, repository
-from tests.meta.dry_run import Data, Task, evaluate, holds, render
+from tests.meta.dry_run import Data, Task, evaluate, holds, render, template, written
 from tests.meta.repository import ROOT
 from tests.meta.sample import cluster, fast_templating  # noqa: F401 a fixture
 
@@ -42,30 +41,6 @@ class Row(NamedTuple):
 
 
 ROWS = [Row(*section.split(), *row) for section, rows in TABLE.items() for row in rows]
-
-
-def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
-    """The content that a task of the module `host` gives to a file."""
-    given = {**variables, "files": task.args.get("files", []), "path": path}
-    deferred: list[Data] = []
-
-    def defer(_lookup: Any, terms: list[str], variables: Data, **options: Any) -> list[str]:
-        """Leave a placeholder, so that the templates of other files are not rendered."""
-        deferred.append({"src": terms[0], "options": json.loads(json.dumps(options))})
-        return [f"<template {len(deferred) - 1}>"]
-
-    with mock.patch.object(type(lookup_loader.get("oracle1.minio.template")), "run", defer):
-        files = evaluate("files | selectattr('path', 'eq', path)", given)
-    for file in files:
-        text = file.get("content") or file.get("secret") or json.dumps(file)
-        yield re.sub(
-            r"<template (\d+)>", lambda hit: template(variables, **deferred[int(hit[1])]), text
-        )
-
-
-def template(variables: Data, src: str, options: Data) -> str:
-    given = {**variables, "src": src, "options": options}
-    return evaluate("lookup('oracle1.minio.template', src, **options)", given)
 
 
 def argument(task: Task, variables: Data, option: str) -> Iterator[Any]:

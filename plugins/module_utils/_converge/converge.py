@@ -110,7 +110,7 @@ class Part:
     def _run(self, command: Sequence[str]) -> str:
         code, said, complained = self._module.run_command(list(command))
         if code:
-            self._fail(f"{' '.join(command)}: {(complained or said).strip()}")
+            self._fail(f"{' '.join(command)}: {(said + complained).strip()}")
         return str(said)
 
     def _note(self, what: str, before: Any, after: Any) -> None:

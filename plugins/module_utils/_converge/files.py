@@ -198,7 +198,7 @@ def _put(
         if code:
             raise CannotWrite(
                 f"{item['path']} was not written: validation with {item['validate']} failed: "
-                f"{(complained or said).strip()}"
+                f"{(said + complained).strip()}"
             )
     module.atomic_move(source, item["path"], unsafe_writes=unsafe_writes)
 

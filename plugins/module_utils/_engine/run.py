@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, Callable
 
-from ansible.module_utils.basic import AnsibleModule, missing_required_lib
+from ansible.module_utils.basic import AnsibleModule
 
 from .._api import client as client_module
 from .._api.client import Client, Connection
@@ -64,9 +65,8 @@ def start(
     module.no_log_values.update(passwords(module.params), in_endpoints)
     if client_module.LIBRARY_ERROR:
         module.fail_json(
-            msg=missing_required_lib(
-                "urllib3", reason="urllib3 is installed with the minio library."
-            ),
+            msg=f"{sys.executable} lacks the Python library minio, with its urllib3. Install the "
+            f"collection's requirements.txt: {sys.executable} -m pip install -r requirements.txt",
             exception=client_module.LIBRARY_ERROR,
         )
     return module

@@ -182,6 +182,23 @@ def system_python(path: str = "/usr/bin/python3") -> list[int]:
     return [int(number) for number in re.findall(r"\d+", done.stdout)[:2]]
 
 
+def unavailable(packages: Sequence[str]) -> list[str]:
+    """Return the RPM packages that are not installed, and that no repository of dnf has.
+
+    If dnf fails, the answer is unknown, and the installation shows dnf's own error.
+    """
+
+    def ask(*command: str) -> subprocess.CompletedProcess[bytes]:
+        return subprocess.run(command, capture_output=True, timeout=120, check=False)
+
+    try:
+        absent = [name for name in packages if ask("rpm", "--query", name).returncode]
+        offers = {name: ask("dnf", "--quiet", "repoquery", name) for name in absent}
+    except (OSError, subprocess.TimeoutExpired):
+        return []
+    return [name for name, done in offers.items() if not done.returncode and not done.stdout]
+
+
 def environment_of_services() -> str:
     """Return the environment that systemd passes to every service, one variable per line."""
     try:

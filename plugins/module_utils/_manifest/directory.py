@@ -182,7 +182,7 @@ def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
 
 def _has_directory(source: Source) -> bool:
     try:
-        source.admin("GET", "idp/ldap/policy-entities", decrypted=True, attempt="ask for LDAP")
+        source.admin("GET", "idp/ldap/policy-entities", decrypted=True, attempt="read the accounts")
     except Rejected as error:
         if error.code == "XMinioIAMActionNotAllowed":
             return False

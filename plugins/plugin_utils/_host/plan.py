@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from .._network.addresses import is_ip, peer_address
+from .._network.addresses import names_to_resolve
 
 Data = Mapping[str, Any]
 
@@ -121,15 +121,14 @@ def firewall(
 
 
 def facts_query(
-    hosts: Iterable[str], hostvars: Mapping[str, Data], preflight: Data
+    hosts: Iterable[str], hostvars: Mapping[str, Data], preflight: Data, nodes: Iterable[str] = ()
 ) -> dict[str, Any]:
     """Build the options of the module host_facts for the role minio_host.
 
     Returns `peers`, the host names to resolve, and `known`, the facts to reuse.
     The facts from `preflight` are reused if they cover every host name that must be resolved.
     """
-    addresses = (peer_address(hostvars[host], outside=True) for host in hosts)
-    peers = [address for address in addresses if not is_ip(address)]
+    peers = names_to_resolve(hosts, hostvars, nodes)
     resolved = {peer["name"] for peer in preflight.get("peers", [])}
     return {"peers": peers, "known": preflight if resolved.issuperset(peers) else {}}
 

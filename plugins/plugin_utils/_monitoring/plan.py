@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from .._network.addresses import is_ip, local_address, peer_address, url
+from .._network.addresses import host_addresses, local_address, peer_address, peer_ip, url
 from .prometheus import gossip
 
 Data = Mapping[str, Any]
@@ -27,19 +27,29 @@ def targets(
     servers: Sequence[str],
     balancers: Sequence[str],
     monitors: Sequence[str],
+    ips: Mapping[str, Sequence[str]] | None = None,
 ) -> dict[str, Any]:
     """The addresses that the Prometheus on `host` scrapes, and those of all Prometheus hosts.
 
     addresses: the address of every host, by name.
     cluster_hosts: where cluster-wide metrics are scraped. That is one load balancer, preferably
     `host`. Without a load balancer it is every node, and the rules deduplicate the series.
-    scraper_ips: the monitoring hosts' IP addresses. IPAddressAllow= takes no host names.
+    scraper_ips: the addresses that the monitors connect from. IPAddressAllow= takes no names.
+    monitor_ips: one IP address of each monitor, by name, or "".
+
+    `ips`: the result of `host_addresses`.
     """
+    ips = ips or host_addresses(monitors, hostvars, [])
+    monitor_ips = {name: peer_ip(hostvars[name], ips[name]) for name in monitors}
+    in_vpn = peer_address(hostvars[host]) != peer_address(hostvars[host], True)
     addresses = {name: peer_address(hostvars[name]) for name in (*servers, *balancers, *monitors)}
     return {
         "addresses": addresses,
         "cluster_hosts": [host] if host in balancers else list(balancers[:1] or servers),
-        "scraper_ips": [addresses[name] for name in monitors if is_ip(addresses[name])],
+        "scraper_ips": [
+            one for name in monitors for one in ([monitor_ips[name]] if in_vpn else ips[name])
+        ],
+        "monitor_ips": monitor_ips,
     }
 
 

@@ -322,11 +322,12 @@ def config(inputs: Data, external: bool = False) -> dict[str, Any]:
 def gossip(inputs: Data) -> list[str]:
     """The arguments that join the Alertmanagers, so that they send each message once.
 
-    `inputs`: those of `config`, and the port `gossip`.
+    `inputs`: those of `config`, the port `gossip`, and monitor_ips as from `targets`.
     """
-    addresses, port = inputs["addresses"], inputs["ports"]["gossip"]
+    addresses, port = inputs.get("monitor_ips") or inputs["addresses"], inputs["ports"]["gossip"]
     own = addresses[inputs["host"]]
     peers = [addresses[name] for name in inputs["monitors"] if name != inputs["host"]]
+    peers = list(filter(None, peers))
     # An Alertmanager can only advertise an IP address.
     if not peers or not is_ip(own) or is_loopback(str(inputs["listen_address"]).strip("[]")):
         return ["--cluster.listen-address="]

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
-from .addresses import bracketed, peer_address
+from . import interfaces
+from .addresses import bracketed, host_addresses, peer_address, same_ip, without_vpn
 
 
 def layout(
@@ -96,15 +97,38 @@ def node_status(
 
 
 def vrrp(
-    host: str, balancers: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]
+    host: str,
+    balancers: Sequence[str],
+    hostvars: Mapping[str, Mapping[str, Any]],
+    addresses: Mapping[str, Sequence[str]] | None = None,
+    vip: str = "",
+    interface: str = "",
 ) -> dict[str, Any]:
-    """Return one load balancer's VRRP `address`, `peers` and `priority` for keepalived.
+    """Return one load balancer's settings for keepalived.
 
-    The addresses are the hosts' real ones, even if the VPN is enabled.
+    address, peers: the hosts' real addresses in the VIP's IP version, even if the VPN is enabled.
+    An unknown address is "".
+    interface: for VRRP; the one that has `address`. vip_interface: the one in the VIP's subnet.
+    Where the facts show no such interface, it is the argument `interface`, which also breaks ties.
+
+    `addresses`: the result of `host_addresses`.
     """
-    addresses = {name: peer_address(hostvars[name], outside=True) for name in balancers}
+    addresses = addresses or host_addresses(balancers, hostvars, [], vip=vip)
+    chosen = {}
+    for name in balancers:
+        real = without_vpn(hostvars[name], addresses[name])
+        chosen[name] = next((one for one in real if (":" in one) == (":" in (vip or one))), "")
+    links = interfaces.links(hostvars[host].get("ansible_facts") or {})
+
+    def device(found: Sequence[interfaces.Link]) -> str:
+        names = [link.device for link in found]
+        return names[0] if names and interface not in names else interface or ""
+
+    own = [link for link in links if chosen[host] and same_ip(chosen[host], [link.ip])]
     return {
-        "address": addresses[host],
-        "peers": [address for name, address in addresses.items() if name != host],
+        "address": chosen[host],
+        "peers": [address for name, address in chosen.items() if name != host],
         "priority": 100 + len(balancers) - balancers.index(host),
+        "interface": device(own),
+        "vip_interface": device(interfaces.towards(links, vip) if vip else []),
     }

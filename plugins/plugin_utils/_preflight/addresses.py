@@ -12,7 +12,9 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._network.addresses import peer_address
+from .._network import interfaces
+from .._network.addresses import host_addresses, peer_address, same_ip
+from .._network.lb_layout import vrrp
 
 OWN, FLOATING, REACHED, PROXY = (
     "minio_address",
@@ -20,6 +22,7 @@ OWN, FLOATING, REACHED, PROXY = (
     "ansible_host",
     "minio_api_proxy_command",
 )
+INTERFACE = "minio_lb_interface"
 _NAME = re.compile(r"(?![\d.]+$)[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?")
 # Matches a Host alias from the SSH configuration, which is also a valid ansible_host.
 _ALIAS = re.compile(r"[^\[\]/]+")
@@ -59,30 +62,44 @@ def check_facts(
     hostvars: Mapping[str, Values],
     floating: str = "",
     names_are_written: bool = False,
+    ips: Mapping[str, Sequence[str]] | None = None,
 ) -> dict[str, list[str]]:
     """Check the VIP and the node addresses against the hosts' network facts.
 
-    Returns `problems` and `warnings`.
+    Returns `problems`, `warnings`, and `beside_vip`: the load balancers' addresses in its subnet.
     `floating`: the VIP.
     `names_are_written`: whether the role writes the default IPv4 address of each node to
     /etc/hosts. It does so for nodes that have no IP address in the inventory.
+    `ips`: the result of `host_addresses`.
     """
+    nodes = list(groups.get("minio_server") or [])
+    balancers = sorted(groups.get("minio_lb") or []) if floating else []
+    ips = ips or host_addresses([*nodes, *balancers], hostvars, [], nodes * names_are_written)
     problems: list[str] = []
     places: dict[str, list[str]] = {}
-    for host in groups.get("minio_server") or []:
-        default = (_facts(hostvars, host).get("default_ipv4") or {}).get("address")
-        if names_are_written and default and not _ip(peer_address(hostvars[host], True)):
-            places.setdefault(default, []).append(host)
+    for host in nodes * names_are_written:
+        if not ips[host]:
+            problems.append(
+                f"the IP address of {host} for /etc/hosts is unknown; set its {OWN}, or run the "
+                "playbook on all hosts"
+            )
+        elif not _ip(peer_address(hostvars[host], True)):
+            places.setdefault(ips[host][0], []).append(host)
     problems += [_shared(place, hosts) for place, hosts in places.items() if len(hosts) > 1]
-    outside = []
-    for host in groups.get("minio_lb") or [] if floating else []:
-        found = _interfaces(_facts(hostvars, host))
-        if ipaddress.ip_address(floating) in [one.ip for one in found]:
+    outside, beside = [], []
+    for host in balancers:
+        links = interfaces.links(_facts(hostvars, host))
+        near = [link.ip for link in interfaces.towards(links, floating)]
+        beside += near[:1]
+        if same_ip(floating, near):
             problems.append(_taken(floating, [host]))
-        elif found and not any(ipaddress.ip_address(floating) in one.network for one in found):
+        elif links and not near:
             outside.append(host)
+    for host in [] if problems else balancers:
+        problems += _check_vrrp(host, balancers, hostvars, ips, floating)
     return {
         "problems": problems,
+        "beside_vip": beside,
         "warnings": [
             f"{FLOATING} {floating} (the VIP) is outside the subnets of {join(outside)}; clients "
             "can reach the VIP on those hosts only if their router has a route to it"
@@ -90,6 +107,55 @@ def check_facts(
         if outside
         else [],
     }
+
+
+def _check_vrrp(
+    host: str,
+    balancers: Sequence[str],
+    hostvars: Mapping[str, Values],
+    ips: Mapping[str, Sequence[str]],
+    vip: str,
+) -> list[str]:
+    """Report why keepalived on a host could not hear the others, or could not place the VIP."""
+    facts = _facts(hostvars, host)
+    links, named = interfaces.links(facts), hostvars[host].get(INTERFACE)
+    default = [one.get("interface", "") for one in interfaces.defaults(facts)]
+    plan = vrrp(host, balancers, hostvars, ips, vip, str(named or next(iter(default), "")))
+    own, fix = plan["address"], f"set {OWN} of each load balancer to its address in one network"
+    if not own:
+        return [
+            f"{FLOATING} is {vip}, but no IPv{6 if ':' in vip else 4} address of {host} is known "
+            f"for VRRP; give the host an address in the VIP's subnet, or {fix}"
+        ]
+    if not links:
+        return []
+    if not same_ip(own, [link.ip for link in links] + _on_loopback(facts)):
+        return [
+            f"the other hosts reach {host} at {own}, which is on none of its interfaces, so it "
+            f"cannot use that address for the VIP's VRRP; {fix}, or remove {FLOATING}"
+        ]
+    for device in (plan["interface"], plan["vip_interface"]):
+        if not device or device not in facts.get("interfaces", [device]):
+            return [
+                f"{FLOATING} {vip} is outside the subnets of {host}, and {INTERFACE} is "
+                f"{device!r}; set it to one of {join(sorted({link.device for link in links}))}"
+            ]
+    for peer in filter(None, plan["peers"]):
+        devices = [link.device for link in interfaces.towards(links, peer)]
+        if same_ip(peer, [own]):
+            return [f"{host} and another load balancer have the same address {own}; {fix}"]
+        if devices and plan["interface"] not in devices:
+            return [
+                f"{host} would send VRRP from {own} on {plan['interface']}, but it reaches the "
+                f"load balancer at {peer} on {devices[0]}; {fix}"
+            ]
+    return []
+
+
+def _on_loopback(facts: Values) -> list[str]:
+    """A host in a routed network has its address on `lo`."""
+    link = facts.get("lo") or {}
+    return [one["address"] for one in [*link.get("ipv4_secondaries", []), *link.get("ipv6", [])]]
 
 
 def peers(
@@ -115,23 +181,6 @@ def peers(
 
 def _facts(hostvars: Mapping[str, Values], host: str) -> Values:
     return (hostvars[host].get("ansible_facts") if host in hostvars else None) or {}
-
-
-def _interfaces(facts: Values) -> list[ipaddress.IPv4Interface | ipaddress.IPv6Interface]:
-    """The host's addresses with their subnets, except /32 and /128 addresses.
-
-    This leaves out the VIP, which keepalived adds as a /32 or /128.
-    """
-    entries = [
-        entry
-        for link in facts.values()
-        if isinstance(link, Mapping) and "device" in link
-        for part in (link.get("ipv4"), link.get("ipv4_secondaries"), link.get("ipv6"))
-        for entry in (part if isinstance(part, list) else [part])
-        if entry and entry.get("prefix")
-    ]
-    found = [ipaddress.ip_interface(f"{one['address']}/{one['prefix']}") for one in entries]
-    return [one for one in found if one.network.num_addresses > 1]
 
 
 def _ip(value: Any) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:

@@ -12,6 +12,8 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common import envfile
 
+from .values import WHERE
+
 USER = "minio_server_root_user"
 PASSWORD = "minio_server_root_password"
 MASTER = "minio_master_secret"
@@ -48,7 +50,7 @@ def check_master(master: Any) -> list[str]:
     """Report a master secret that is missing, a placeholder, or too easy to guess."""
     fix = "store a random string in the vault, for example from `openssl rand -base64 36`"
     if not master:
-        return [f"{MASTER} is not set; {fix}"]
+        return [f"{MASTER} is not set; {fix}. {WHERE}"]
     if not isinstance(master, str):
         return [
             f"{MASTER} is not a string, so YAML may change its value, and with it the derived "

@@ -15,7 +15,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.basics impor
 
 from .._controller import tables
 from .._topology.topology import WIDEST_LABEL, format_rows
-from . import drives, encryption, installation, neighbours, network, system
+from . import controller, drives, encryption, installation, neighbours, network, system
 from .model import Check, Cluster, Facts, Findings
 from .specs import defaults, role_settings
 
@@ -24,6 +24,7 @@ CHECKS: tuple[Check, ...] = (
     *installation.CHECKS,
     *system.CHECKS,
     *neighbours.CHECKS,
+    *controller.CHECKS,
     *network.CHECKS,
     *encryption.CHECKS,
     *drives.CHECKS,
@@ -50,6 +51,11 @@ RUN_OPTIONS: dict[str, Any] = {
     "releases": [],
     "allow_downgrade": False,
     "renamed": {},
+    "vpn": False,
+    # The result of the module controller_info, and the default endpoints' addresses.
+    "controller": {},
+    "entries": [],
+    "uses_api": True,
     "allow_outage": False,
 }
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import difflib
 import ipaddress
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
@@ -12,16 +13,6 @@ from ansible_collections.oracle1.minio.plugins.module_utils._common.names import
 from ansible_collections.oracle1.minio.plugins.module_utils._facts.vip import OURS
 
 from .model import Check, Cluster, Findings
-
-
-def check_controller_access(cluster: Cluster, found: Findings) -> None:
-    for name, facts in cluster.hosts.items():
-        if facts["refused_client"]:
-            found.problems.append(
-                f"{name} would reject admin API requests from the controller "
-                f"({facts['refused_client']}); add the controller's network to "
-                "minio_admin_networks, or set minio_api_proxy_command"
-            )
 
 
 def check_recorded_clients(cluster: Cluster, found: Findings) -> None:
@@ -35,10 +26,10 @@ def check_recorded_clients(cluster: Cluster, found: Findings) -> None:
 
 
 def check_http_proxy(cluster: Cluster, found: Findings) -> None:
-    for name, facts in cluster.hosts.items():
-        if facts["proxied"]:
+    for name, facts in cluster.nodes.items():
+        if proxied := [one for one in facts["proxied"] if one in cluster.groups["minio_server"]]:
             found.problems.append(
-                f"{name}: MinIO would reach {join(facts['proxied'])} through the HTTP proxy set "
+                f"{name}: MinIO would reach {join(proxied)} through the HTTP proxy set "
                 "in systemd's environment (systemctl show-environment); add the nodes to "
                 "no_proxy there"
             )
@@ -52,23 +43,28 @@ def check_hosts_file(cluster: Cluster, found: Findings) -> None:
                 f"{join(facts['only_in_block'])} only through the collection's block of lines in "
                 "/etc/hosts; that block is not removed until these names are in DNS"
             )
-        if facts["lost_at_boot"]:
+        nodes = cluster.groups["minio_server"] if name in cluster.nodes else []
+        text = "in /etc/hosts, which cloud-init overwrites at each boot (manage_etc_hosts)"
+        if lost := [one for one in facts["lost_at_boot"] if one in nodes]:
             _bad_resolution(
                 cluster,
                 found,
-                f"{name} has {join(facts['lost_at_boot'])} in /etc/hosts, which cloud-init "
-                "overwrites at each boot (manage_etc_hosts); move these names to DNS, or set "
+                f"{name} has {join(lost)} {text}; move these names to DNS, or set "
                 "minio_server_manage_hosts_file: true",
             )
+        if lost := [one for one in facts["lost_at_boot"] if one not in nodes]:
+            found.warnings.append(f"{name} has {join(lost)} {text}; move these names to DNS")
 
 
 def check_name_resolution(cluster: Cluster, found: Findings) -> None:
     """Check that each node's name resolves to that node, and that no two share an address."""
-    for name, facts in cluster.hosts.items():
+    for name, facts in cluster.nodes.items():
         own = set(facts["addresses"])
         by_address: dict[str, list[str]] = {}
         for peer in facts["peers"]:
             other = peer["name"]
+            if other not in cluster.groups["minio_server"]:
+                continue
             if peer["error"]:
                 if not cluster.options["manage_hosts_file"]:
                     found.problems.append(
@@ -104,6 +100,24 @@ def check_name_resolution(cluster: Cluster, found: Findings) -> None:
                     f"{name} resolves {join(others)} to the same address {address}; give each "
                     "node its own address",
                 )
+
+
+def check_peer_names(cluster: Cluster, found: Findings) -> None:
+    """Check the names beyond the nodes' own: those of and for load balancers and monitors."""
+    nodes, monitors = cluster.groups["minio_server"], cluster.groups.get("minio_monitoring") or []
+    for name, facts in cluster.hosts.items():
+        for peer in facts["peers"]:
+            other = peer["name"]
+            if not peer["error"] or (name in nodes and other in nodes):
+                continue
+            # With the VPN, no service connects to a name.
+            if cluster.options["vpn"] and other in cluster.hosts:
+                continue
+            is_needed = other in nodes or name in monitors or cluster.options["firewall"] != "none"
+            (found.problems if is_needed else found.warnings).append(
+                f"{name} cannot resolve {other} ({peer['error']}); add it to DNS, or set "
+                "minio_address of that host to its IP address"
+            )
 
 
 def check_peer_addresses(cluster: Cluster, found: Findings) -> None:
@@ -164,6 +178,15 @@ def check_vip(cluster: Cluster, found: Findings) -> None:
     """
     vip, router_id = cluster.options["shared_address"], cluster.options["router_id"]
     balancers = cluster.groups.get("minio_lb") or []
+    if vip and not balancers:
+        near = difflib.get_close_matches("minio_lb", set(cluster.groups) - {"minio_lb"}, 1, 0.8)
+        fix = f"rename the group {near[0]} to minio_lb" if near else "add hosts to that group"
+        # A running cluster has worked without the VIP.
+        is_new = not any(facts["cluster"] for facts in cluster.nodes.values())
+        (found.problems if is_new else found.warnings).append(
+            f"minio_lb_address is {vip}, but the group minio_lb has no hosts, so no host would "
+            f"hold this VIP; {fix}, or remove the variable"
+        )
     if not vip or not set(balancers) <= set(cluster.hosts):
         return
     for name in balancers:
@@ -197,11 +220,11 @@ def _ip(address: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
 
 
 CHECKS: tuple[Check, ...] = (
-    check_controller_access,
     check_recorded_clients,
     check_http_proxy,
     check_hosts_file,
     check_name_resolution,
+    check_peer_names,
     check_peer_addresses,
     check_blocked_ports,
     check_firewalld_zones,

@@ -162,6 +162,11 @@ def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
                 f"{name} refers to {missing}, which is not defined; define it (in the vault if it "
                 "is a secret), or remove the reference"
             )
+        elif name == "minio_address":
+            problems.append(
+                "minio_address depends on host facts, but it is needed for hosts that are down, "
+                "too; write each host's IP address or DNS name into the inventory"
+            )
         else:
             warnings.append(
                 f"the variable {name} depends on host facts, so preflight cannot check it; the "

@@ -38,6 +38,16 @@ def check_distinct_machines(cluster: Cluster, found: Findings) -> None:
             )
 
 
+def check_packages(cluster: Cluster, found: Findings) -> None:
+    for name, facts in cluster.hosts.items():
+        if facts["unavailable"]:
+            found.problems.append(
+                f"minio_lb_acme_names needs {join(facts['unavailable'])} on {name}, but none of "
+                "its repositories has that package; enable EPEL there (on Rocky Linux and "
+                "AlmaLinux: dnf install epel-release)"
+            )
+
+
 def check_architectures(cluster: Cluster, found: Findings) -> None:
     by_name: dict[str, list[str]] = {}
     for name, facts in cluster.nodes.items():
@@ -188,6 +198,7 @@ def check_python(cluster: Cluster, found: Findings) -> None:
 
 CHECKS: tuple[Check, ...] = (
     check_distinct_machines,
+    check_packages,
     check_architectures,
     check_os_family,
     check_system_python,

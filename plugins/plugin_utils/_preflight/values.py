@@ -23,9 +23,17 @@ LENGTHS = frozenset(
         "minio_awx_ssh_key_file minio_backup_restore_archive minio_credentials_file "
         "minio_prometheus_export_dir "
         "minio_grafana_prometheus_authority minio_grafana_service minio_heal_report "
-        "minio_lb_address minio_lb_interface minio_move_tasks "
+        "minio_lb_address minio_move_tasks "
         "minio_report_keep_dir minio_server_maintenance_tasks"
     ).split()
+)
+AS_YAML = (
+    "an INI file or -e NAME=VALUE keeps such a value as a string, so write it as YAML in "
+    "group_vars beside the inventory"
+)
+WHERE = (
+    "Put it into group_vars beside the inventory: those beside your own playbook do not reach an "
+    "imported playbook"
 )
 FIXES = {
     "int": "use an integer",
@@ -36,6 +44,11 @@ FIXES = {
     "list": "use a list (begin each entry with a dash)",
     "dict": "use a dictionary (key: value pairs)",
 }
+
+
+def is_unparsed(value: Any) -> bool:
+    """Whether a list or dictionary has stayed a string, as JSON does in an INI file."""
+    return isinstance(value, str) and value.lstrip().startswith(("[", "{"))
 
 
 def is_type(kind: str, value: Any) -> bool:
@@ -69,7 +82,8 @@ def check_value(place: str, value: Any, option: Data, problems: list[str]) -> bo
                 f"default{example(option)}"
             )
     elif not is_type(kind, value) or (place.endswith("_port") and re.search(r"\s", str(value))):
-        problems.append(f"{place} is {shown(value, option)}; {FIXES[kind]}{example(option)}")
+        fix = AS_YAML if is_unparsed(value) and kind in ("list", "dict") else FIXES[kind]
+        problems.append(f"{place} is {shown(value, option)}; {fix}{example(option)}")
     elif option.get("choices"):
         wrong = [
             one for one in (value if kind == "list" else [value]) if one not in option["choices"]

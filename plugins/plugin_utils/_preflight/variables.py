@@ -17,6 +17,7 @@ from .._topology.topology import plan
 from . import addresses, credentials, domain, encryption, shared
 from . import options as preflight_options
 from . import settings as preflight_settings
+from .values import AS_YAML, WHERE, is_unparsed
 
 DRIVE_KEYS = frozenset(("path", "device", "uuid", "label", "format"))
 TLS_SOURCES = ("private_ca", "files", "none")
@@ -199,13 +200,13 @@ def _check_drives(entry: Input, problems: list[str], warnings: list[str]) -> Non
     if drives in (None, "", [], ()):
         problems.append(
             f"{host}: minio_server_drives is not set; list the drives, each with `path` and one "
-            "of the keys device, uuid or label"
+            f"of the keys device, uuid or label. {WHERE}"
         )
         return
     if not isinstance(drives, (list, tuple)):
+        fix = "begin each drive with a dash, for example - path: /mnt/minio/drive1"
         problems.append(
-            f"{host}: minio_server_drives is not a list; begin each drive with a dash, for "
-            "example - path: /mnt/minio/drive1"
+            f"{host}: minio_server_drives is not a list; {AS_YAML if is_unparsed(drives) else fix}"
         )
         return
     seen: dict[tuple[str, str], str] = {}

@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._network.addresses import peer_address
+from .._network.addresses import peer_address, ssh_address, without_vpn
 
 Facts = Mapping[str, Any]
 
@@ -206,7 +206,7 @@ def _surplus(
         # If a host is gone from the inventory but a current host has its address, it was only
         # renamed. Uninstall nothing from it.
         if parts and name not in ignored and (stays or has["address"] not in addresses):
-            found[name] = {"address": has["address"], "parts": parts}
+            found[name] = {**has, "parts": parts}
     return found
 
 
@@ -266,12 +266,25 @@ def ordered(pools: Any, order: Sequence[str]) -> Any:
     return found
 
 
-def record(run: Facts, hostvars: Mapping[str, Facts], host: str, cluster: str) -> dict[str, Any]:
+def record(
+    run: Facts,
+    hostvars: Mapping[str, Facts],
+    host: str,
+    cluster: str,
+    ips: Mapping[str, Sequence[str]] | None = None,
+) -> dict[str, Any]:
     """Build the list of the cluster's hosts and their services, which is stored on each host.
 
     Services that are not uninstalled yet stay on the list, so that a later run finds them.
+    `ips`: the result of `host_addresses`, which reads them back while a host is down.
     """
     members = {name: dict(member) for name, member in run["members"].items()}
+    for name in members.keys() & (ips or {}).keys():
+        member, real = members[name], without_vpn(hostvars[name], (ips or {})[name])
+        if real and real != [member["address"]]:
+            member["ips"] = real
+        if ssh_address(hostvars[name]) != member["address"]:
+            member["ssh"] = ssh_address(hostvars[name])
     for name, left in [*run["spared"].items(), *_pending(run, hostvars).items()]:
         parts = {*members.get(name, left)["parts"], *left["parts"]}
         members[name] = {**members.get(name, left), "parts": [one for one in PARTS if one in parts]}

@@ -107,11 +107,22 @@ __minio_open_ports: >-
   + ([__minio_gossip_port] if __minio_gossips else [])
   + ([minio_prometheus_port, minio_prometheus_alertmanager_port, minio_grafana_port] if __minio_is_monitor else [])) | map('int') | list }}
 
+# The names that this host resolves. Each task that registers __minio_host_state must ask for them.
+__minio_peer_names: "{{ (__minio_hosts | oracle1.minio.host_facts_query(hostvars, {}, __minio_servers if __minio_is_server else [])).peers }}"
+# The IP addresses of each host (plugins/plugin_utils/_network/addresses.py), from the facts and the DNS results of all hosts.
+__minio_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, **__minio_address_inputs) }}"
+__minio_address_inputs:
+  answers: >-
+    {{ __minio_hosts | map('extract', hostvars)
+    | map(attribute='__minio_preflight_host.facts.peers' if __minio_preflight_host is defined else '__minio_host_state.facts.peers', default=[]) | flatten }}
+  # Only the nodes need to have minio_server_manage_hosts_file.
+  written: >-
+    {{ __minio_servers if __minio_names_are_written or hostvars[__minio_servers | first].minio_server_manage_hosts_file | default(false) | bool else [] }}
+  vip: "{{ minio_lb_address if __minio_balancers else '' }}"
+  recorded: "{{ __minio_member.member.record.members | default({}) }}"
 # Addresses that may use the admin API. The cluster's own hosts are included, because they scrape metrics and run mc.
 __minio_admin_addresses: >-
-  {{ (minio_admin_networks + ['127.0.0.1', '::1'] + ([minio_lb_address] if minio_lb_address else [])
-  + (__minio_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address') | select('match', '[0-9.]+$|.*:') | list)
-  + (__minio_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address', true) | select('match', '[0-9.]+$|.*:') | list)) | unique }}
+  {{ (minio_admin_networks + ['127.0.0.1', '::1'] + ([minio_lb_address] if minio_lb_address else []) + __minio_addresses.values() | flatten) | unique }}
 # systemd hardening that all our units share. Each unit adds its own capabilities, address families and writable paths.
 __minio_sandbox: |-
   ProtectSystem=strict

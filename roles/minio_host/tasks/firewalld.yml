@@ -29,7 +29,7 @@
 
 - name: firewalld | Find the zones in which the other hosts and the clients arrive
   oracle1.minio.host_facts:
-    clients: "{{ (__minio_firewall_addresses.values() | flatten + minio_admin_networks + minio_server_networks + [minio_lb_address]) | select }}"
+    clients: "{{ (__minio_addresses.values() | flatten + minio_admin_networks + minio_server_networks + [minio_lb_address]) | select }}"
   register: __minio_firewalld_host
 
 # Without minio_firewall_zones, a zone that the operator has opened by hand stays open.

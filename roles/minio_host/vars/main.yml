@@ -30,7 +30,7 @@ __minio_host_inputs:
 # The addresses at which this host must reach each host of the play. With the VPN, that is the VPN address alone.
 __minio_host_probed: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address') | batch(1)))
-  if minio_vpn | bool else __minio_firewall_addresses | dict2items | selectattr('key', 'in', ansible_play_hosts) | items2dict }}
+  if minio_vpn | bool else ansible_play_hosts | intersect(__minio_hosts) | oracle1.minio.host_addresses(hostvars, sources=false, **__minio_address_inputs) }}
 __minio_host_ports_remedy: >-
   Allow these connections in the firewalls of the hosts, of the network and of the cloud (docs/firewall.md), and run the playbook again.
   With firewalld, check minio_firewall_zones.
@@ -41,11 +41,7 @@ __minio_ufw_application: /etc/ufw/applications.d/{{ __minio_firewalld_service }}
 
 # Allow rules of the nftables firewall, and the hosts whose address is unknown.
 __minio_firewall: >-
-  {{ __minio_firewall_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
-# Node names that might not resolve yet when the firewall is loaded, because the role minio_server
-# adds them to /etc/hosts later.
-__minio_firewall_written: "{{ groups['minio_server'] | default([]) if __minio_names_are_written else [] }}"
-__minio_firewall_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, __minio_host_state.facts.peers, __minio_firewall_written) }}"
+  {{ __minio_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
 __minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"
 __minio_firewall_service: "{{ lookup('oracle1.minio.template', 'firewall.service.j2') }}"
 __minio_firewall_name: "rules_{{ (__minio_firewall_text ~ __minio_firewall_service) | hash('sha1') }}"
@@ -71,18 +67,19 @@ __minio_firewall_files:
 # Name of the network interface of the WireGuard VPN between the hosts.
 __minio_vpn_name: minio
 __minio_vpn_secrets: "{{ query('oracle1.minio.secret', *__minio_hosts | map('regex_replace', '^', 'vpn:')) }}"
-__minio_vpn_hosts: "{{ __minio_hosts | oracle1.minio.vpn_hosts(hostvars, __minio_vpn_secrets) }}"
+__minio_vpn_hosts: "{{ __minio_hosts | oracle1.minio.vpn_hosts(hostvars, __minio_vpn_secrets, __minio_addresses) }}"
 
 # Local APT repository on each host, with the packages from `make bundle`.
 __minio_packages_folder: /var/cache/oracle1-minio
 __minio_packages_source: /etc/apt/sources.list.d/oracle1-minio.list
 
 # Arguments for the module oracle1.minio.host_facts: the host names to resolve, and the facts from preflight that it need not gather again.
-__minio_host_query: "{{ __minio_hosts | oracle1.minio.host_facts_query(hostvars, __minio_preflight_host.facts | default({})) }}"
+__minio_host_query: >-
+  {{ __minio_hosts | oracle1.minio.host_facts_query(hostvars, __minio_preflight_host.facts | default({}), __minio_servers if __minio_is_server else []) }}
 
 # File in which every host stores the list of the cluster's hosts, so that a later run can find hosts that were removed from the inventory.
 __minio_host_record_file: /etc/oracle1-minio-members.json
-__minio_host_record: "{{ __minio_run | oracle1.minio.members_record(hostvars, inventory_hostname, minio_cluster_name) }}"
+__minio_host_record: "{{ __minio_run | oracle1.minio.members_record(hostvars, inventory_hostname, minio_cluster_name, __minio_addresses) }}"
 # The components to uninstall from this host. Empty if the host is unreachable, or if another machine now has its address.
 __minio_host_leaves: "{{ __minio_leaves if __minio_leaver | oracle1.minio.host_is_member(inventory_hostname, minio_cluster_name, __minio_hosts) else [] }}"
 # The role and task file that uninstall each component, in the order in which they run.

@@ -50,6 +50,7 @@ minio_lb_drained: []
 # Seconds to wait for a drained node's running requests to finish.
 minio_lb_drain_timeout: 60
 
-# For the virtual IP (minio_lb_address): its network interface, and the VRRP router ID (1 to 255), which must be unique on that network.
+# The network interface for a virtual IP (minio_lb_address) that is in none of the host's subnets. Otherwise the VIP takes the interface of its subnet.
 minio_lb_interface: "{{ ansible_facts.default_ipv4.interface | default(ansible_facts.default_ipv6.interface) | default('') }}"
+# The VRRP router ID (1 to 255), which must be unique on the load balancers' network.
 minio_lb_router_id: 51

@@ -145,7 +145,9 @@ argument_specs:
         type: int
         default: 60
       minio_lb_interface:
-        description: Network interface for the virtual IP (VIP). The default is the interface of the host's default route.
+        description:
+          - Network interface for a virtual IP (VIP) that is in none of the host's subnets. The default is the interface of the default route.
+          - A VIP within a subnet takes the interface of that subnet. If several interfaces are in it, this variable chooses.
         type: str
       minio_lb_router_id:
         description: VRRP router ID of the load balancers. It must be unique on their network.

@@ -126,7 +126,7 @@ __minio_lb_leave_program: /usr/local/lib/minio_lb_leave.py
 __minio_lb_clients_unit: minio-lb-clients.service
 __minio_lb_clients_program: /usr/local/lib/minio_lb_clients.py
 __minio_lb_address_packages: [keepalived, nftables]
-__minio_lb_vrrp: "{{ inventory_hostname | oracle1.minio.lb_vrrp(__minio_balancers, hostvars) }}"
+__minio_lb_vrrp: "{{ inventory_hostname | oracle1.minio.lb_vrrp(__minio_balancers, hostvars, __minio_addresses, minio_lb_address, minio_lb_interface) }}"
 
 # The files of a load balancer, in the order in which they are written.
 __minio_lb_files:

@@ -8,13 +8,27 @@
   oracle1.minio.host_facts:
     drives: "{{ minio_server_drives if __minio_is_server else [] }}"
     ports: "{{ __minio_preflight_needed_ports }}"
-    peers: "{{ __minio_nodes if __minio_is_server else [] }}"
+    peers: "{{ __minio_peer_names }}"
     unwritten: "{{ __minio_nodes if __minio_is_server and not __minio_names_are_written else [] }}"
     certs_dir: "{{ minio_tls_dir }}"
     # Check that the controller's address is allowed to use the admin API, but only on hosts whose API the controller calls directly.
     admin_networks: "{{ __minio_admin_addresses if inventory_hostname in __minio_entry_hosts and not minio_api_proxy_command else [] }}"
     reached: "{{ __minio_preflight_peers.probes }}"
     shared_address: "{{ __minio_preflight_address if __minio_is_balancer else '' }}"
+    packages: "{{ ['certbot'] if __minio_is_balancer and minio_lb_acme_names and ansible_facts.os_family == 'RedHat' else [] }}"
     resolve_timeout: 2
+  environment: "{{ __minio_proxy }}"
   become: true
   register: __minio_preflight_host
+
+- name: facts | Read the controller's libraries and its way to the cluster
+  oracle1.minio.controller_info:
+    endpoints: "{{ [] if minio_api_proxy_command else minio_api_endpoint }}"
+    neighbours: "{{ [] if minio_api_proxy_command else __minio_preflight_addresses.beside_vip | map('oracle1.minio.url', __minio_scheme, minio_lb_port) }}"
+    addresses: "{{ __minio_preflight_all_hosts | map(attribute='facts.ssh_client') | select | unique }}"
+  register: __minio_preflight_controller
+  delegate_to: localhost
+  run_once: true # noqa: run-once[task] one controller for all hosts
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"

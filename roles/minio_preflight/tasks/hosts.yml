@@ -3,7 +3,7 @@
   ansible.builtin.set_fact:
     __minio_preflight_result: >-
       {{ __minio_preflight_compared | oracle1.minio.preflight_report(release=minio_release,
-      addresses=groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written),
+      addresses=__minio_preflight_addresses,
       variable_warnings=__minio_preflight_variables.warnings + __minio_preflight_manifest | oracle1.minio.manifest_problems(warnings=true)
       + __minio_preflight_unheard + __minio_duplicates.warnings,
       fault_warnings=__minio_preflight_faults.warnings, ca_problems=__minio_preflight_ca_problems) }}

@@ -18,7 +18,7 @@
     name: "{{ __minio_preflight_leaver.key }}"
     groups: minio_leaving
     __minio_leaves: "{{ __minio_preflight_leaver.value.parts }}"
-    ansible_host: "{{ __minio_preflight_leaver.value.address }}"
+    ansible_host: "{{ __minio_preflight_leaver.value.ssh | default(__minio_preflight_leaver.value.address) }}"
     ansible_user: "{{ hostvars[inventory_hostname].ansible_user | default(omit) }}"
     ansible_port: "{{ hostvars[inventory_hostname].ansible_port | default(omit) }}"
     ansible_ssh_private_key_file: "{{ hostvars[inventory_hostname].ansible_ssh_private_key_file | default(omit) }}"

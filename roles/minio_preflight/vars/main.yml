@@ -58,6 +58,9 @@ __minio_preflight_ca_problems: >-
   {{ lookup('oracle1.minio.authority', hosts=dict(ansible_play_hosts | zip(__minio_preflight_all_hosts | map(attribute='facts.certificates'))),
   phase=__minio_tls_phase | default('keep')).problems if minio_tls_source == 'private_ca' else [] }}
 
+# Results of the checks of the VIP and of the hosts' addresses.
+__minio_preflight_addresses: "{{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written, __minio_addresses) }}"
+
 # The node addresses and ports that every host must reach.
 __minio_preflight_peers: >-
   {{ groups['minio_server']
@@ -84,6 +87,13 @@ __minio_preflight_options:
   allow_downgrade: "{{ minio_upgrade_allow_downgrade | default(false) | bool }}"
   shared_address: "{{ __minio_preflight_address }}"
   renamed: "{{ __minio_run.renamed }}"
+  vpn: "{{ minio_vpn | bool }}"
+  controller: "{{ __minio_preflight_controller.controller }}"
+  entries: "{{ __minio_entries }}"
+  # Whether the controller must be able to use the API: for site.yml, and for preflight.yml on its own.
+  uses_api: >-
+    {{ (__minio_is_site is defined or __minio_needs is not defined)
+    and ansible_run_tags | intersect(['all', 'preflight', 'configure', 'monitoring', 'verify']) | length > 0 }}
   allow_outage: "{{ minio_server_allow_outage | default(false) | bool }}"
   node_at: "{{ __minio_preflight_peers.node_at }}"
   router_id: "{{ hostvars[__minio_balancers[0]].minio_lb_router_id | default(51) | int if __minio_balancers else 0 }}"

@@ -53,7 +53,8 @@ __minio_prometheus_unpackaged:
     - {path: /etc/systemd/system/prometheus-alertmanager.service, content: "{{ __minio_prometheus_unit }}"}
 __minio_prometheus_unit: "{{ lookup('oracle1.minio.template', 'unit.service.j2') }}"
 
-__minio_prometheus_targets: "{{ inventory_hostname | oracle1.minio.prometheus_targets(hostvars, __minio_servers, __minio_balancers, __minio_monitors) }}"
+__minio_prometheus_targets: >-
+  {{ inventory_hostname | oracle1.minio.prometheus_targets(hostvars, __minio_servers, __minio_balancers, __minio_monitors, __minio_addresses) }}
 
 # The host in the links of notifications. A browser may not resolve a short inventory name, so prefer the IP address in ansible_host,
 # unless the user's own certificate may lack it.
@@ -113,6 +114,7 @@ __minio_prometheus_inputs:
   monitors: "{{ __minio_monitors }}"
   addresses: "{{ __minio_prometheus_targets.addresses }}"
   cluster_hosts: "{{ __minio_prometheus_targets.cluster_hosts }}"
+  monitor_ips: "{{ __minio_prometheus_targets.monitor_ips }}"
   ports:
     minio: "{{ minio_server_api_port }}"
     cluster: "{{ __minio_entry_port }}"

@@ -19,6 +19,7 @@
 - name: rotation | Check the installed certificates
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
+    peers: "{{ __minio_peer_names }}"
   register: __minio_host_state
   become: true
 

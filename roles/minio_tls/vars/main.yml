@@ -6,7 +6,7 @@ __minio_tls_packages:
 # The subject alternative names that this host's certificate needs.
 __minio_tls_needed: >-
   {{ [inventory_hostname, inventory_hostname_short, ansible_host | default(inventory_hostname),
-      hostvars[inventory_hostname] | oracle1.minio.peer_address, 'localhost', '127.0.0.1']
+      hostvars[inventory_hostname] | oracle1.minio.peer_address, hostvars[inventory_hostname] | oracle1.minio.entry_address, 'localhost', '127.0.0.1']
   | oracle1.minio.tls_names(ansible_facts | oracle1.minio.client_addresses, is_server=__minio_is_server, is_balancer=__minio_is_balancer,
   shared_name=minio_tls_shared_name, vip=minio_lb_address, domain=minio_domain, extra=minio_tls_extra_names) }}
 

@@ -82,8 +82,14 @@ def play(
     **variables: str,
 ) -> Run:
     """Run a playbook of the collection on the scenario's hosts. `variables` are extra environment variables."""
+    argv = command(playbook, *arguments, checkout=checkout, inventories=inventories)
+    return run_in(checkout, argv, **variables)
+
+
+def run_in(checkout: Path, argv: Sequence[str], **variables: str) -> Run:
+    """Run an ansible-playbook command in a folder that has an ansible.cfg."""
     done = subprocess.run(
-        command(playbook, *arguments, checkout=checkout, inventories=inventories),
+        argv,
         cwd=checkout,
         text=True,
         capture_output=True,

@@ -230,7 +230,9 @@ def test_missing_urllib3_fails_with_an_installation_hint(monkeypatch, memory):
     spec.loader.exec_module(without)
     monkeypatch.setattr(client_module, "LIBRARY_ERROR", without.LIBRARY_ERROR)
     failed = module(memory.kind(), size=1)
-    assert failed["failed"] and "urllib3" in failed["msg"] and "the minio library" in failed["msg"]
+    assert (
+        failed["failed"] and "urllib3" in failed["msg"] and "-r requirements.txt" in failed["msg"]
+    )
     assert "ModuleNotFoundError" in without.LIBRARY_ERROR
 
 

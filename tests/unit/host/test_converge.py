@@ -128,6 +128,13 @@ def test_file_is_left_unchanged_when_its_validate_command_fails(files, tmp_path)
     assert good["changed"] and (tmp_path / "etc/example/rules").read_text() == "rule 2\n"
 
 
+def test_failed_validation_shows_both_output_streams(tmp_path):
+    """keepalived's message is on stdout, and its shell adds "Terminated" on stderr."""
+    validate = "sh -c 'cat %s; expr 40 + 2 >&2; false'"
+    found = run(files=[{"path": f"{tmp_path}/a", "content": "bad peer\n", "validate": validate}])
+    assert found["msg"].endswith("failed: bad peer\n42")
+
+
 def test_validate_command_gets_the_file_path_even_inside_a_quoted_shell_command(tmp_path):
     found = run(
         files=[

@@ -129,7 +129,10 @@ def test_allowed_peer_addresses_come_from_dns_or_ansible_facts_plus_the_vpn(
     }
     answers = [{"name": "minio1", "addresses": resolved}]
     found = host_addresses(["minio1"], {"minio1": host}, answers, ["minio1"] if written else [])
-    assert found == {"minio1": expected + ([peer_address(host)] if vpn and expected else [])}
+    if vpn and reached == "alias":
+        # The name stands for the VPN address, so the tunnel ends at that of the default route.
+        expected = list(dict.fromkeys(["198.51.100.11", *expected]))
+    assert found == {"minio1": expected + [peer_address(host)] * vpn}
 
 
 def test_allowed_networks_are_merged_into_one_list_per_ip_version():

@@ -34,7 +34,11 @@ def test_load_balancer_setup_ignores_minio_nodes_that_are_down_unless_all_are_do
 
 def test_keepalived_uses_the_real_host_addresses_even_if_the_vpn_is_enabled():
     hostvars = {
-        f"lb{number}": {"minio_address": f"192.0.2.2{number}", "minio_vpn": True}
+        f"lb{number}": {
+            "inventory_hostname": f"lb{number}",
+            "minio_address": f"192.0.2.2{number}",
+            "minio_vpn": True,
+        }
         for number in (1, 2)
     }
     first, second = (vrrp(name, list(hostvars), hostvars) for name in hostvars)

@@ -223,3 +223,21 @@ def test_node_order_is_parsed_from_the_minio_volumes_setting(pools, expected):
 def test_run_through_the_api_leaves_nothing_pending_on_hosts_without_ssh(down, notes):
     run = {**survey(GROUPS, installed(GROUPS)), "needs": "api", "down": down}
     assert ["took no run lock" in line for line in members.waiting(run, {})] == [True] * notes
+
+
+@pytest.mark.parametrize(
+    ("login", "expected"),
+    [
+        ({"ansible_host": "lb1.mgmt.example.com"}, "lb1.mgmt.example.com"),
+        ({"ansible_host": "gateway.example.com", "ansible_port": 2221}, None),
+    ],
+)
+def test_host_that_left_the_inventory_is_visited_at_its_ssh_address(login, expected):
+    groups = {**GROUPS, "minio_lb": [*NODES, "lb1"]}
+    answers = installed(groups)
+    hostvars = {"lb1": {"inventory_hostname": "lb1", "minio_address": "192.0.2.21", **login}}
+    run = survey(groups, answers)
+    for name in NODES:
+        record = members.record(run, hostvars, name, "prod", {"lb1": ["192.0.2.21"]})
+        answers[name]["member"]["record"] = record
+    assert survey(GROUPS, answers)["leaving"]["lb1"].get("ssh") == expected

@@ -209,6 +209,9 @@ def facts(host: str, drives: int) -> dict[str, t.Any]:
         "shared_address": "",
         "router_ids": [],
         "refused_client": "",
+        "ssh_client": "",
+        "admin_networks": [],
+        "unavailable": [],
         "time": {
             "start": 1000.5,
             "end": 1000.6,

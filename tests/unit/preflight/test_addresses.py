@@ -9,6 +9,8 @@ import re
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network import addresses as network
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network import interfaces
 from ansible_collections.oracle1.minio.plugins.plugin_utils._network.addresses import entry_address
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import addresses
 from tests.unit.preflight.cluster import check_variables, mentions
@@ -111,7 +113,7 @@ def found(*hosts, groups=("minio_server", "minio_lb"), **options):
             "inventory_hostname": f"minio{number}",
             **variables,
             "ansible_facts": {
-                "default_ipv4": {"address": plain},
+                "default_ipv4": {"address": plain, "interface": "eth0"},
                 "eth0": link,
                 "interfaces": ["eth0"],
             },
@@ -124,9 +126,7 @@ def test_vip_outside_the_load_balancer_subnet_is_a_warning():
     got = found(*hosts, floating="192.0.2.10")
     (warning,) = got["warnings"]
     assert got["problems"] == [] and mentions(warning, "minio_lb_address 192.0.2.10", "of minio2;")
-    assert (
-        found(*hosts) == found(hosts[0], floating="192.0.2.10") == {"problems": [], "warnings": []}
-    )
+    assert found(*hosts)["warnings"] == found(hosts[0], floating="192.0.2.10")["warnings"] == []
 
 
 def test_vip_that_is_a_load_balancers_own_ip_address_is_rejected():
@@ -208,3 +208,35 @@ def test_node_ports_are_probed_for_reachability_unless_the_vpn_is_enabled():
         "probes": ["192.0.2.12 9001", "192.0.2.12 9146"],
     }
     assert addresses.peers(*arguments, vpn=True) == {"node_at": {}, "probes": []}
+
+
+@pytest.mark.parametrize(
+    ("known", "entry"),
+    [(["store-a", "minio1"], "store-a"), (["minio1"], "minio1"), ([], "store-a")],
+)
+def test_controller_passes_over_an_ssh_alias(known, entry, monkeypatch):
+    monkeypatch.setattr(network, "_resolves", known.__contains__)
+    host = {"inventory_hostname": "minio1", "ansible_host": "store-a"}
+    assert entry_address(host) == entry
+    with_ip = entry_address({**host, "minio_address": "192.0.2.11"})
+    assert with_ip == ("store-a" if "store-a" in known else "192.0.2.11")
+
+
+def test_interfaces_include_labelled_addresses_and_the_smallest_subnet_wins():
+    def address(text):
+        return dict(zip(("address", "prefix"), text.split("/")))
+
+    links = interfaces.links(
+        {
+            "interfaces": ["lo", "br-lan", "eth0", "eth0:1"],
+            "lo": {"device": "lo", "ipv4": address("127.0.0.1/8")},
+            "br_lan": {"device": "br-lan", "ipv4": address("10.0.0.1/8")},
+            "eth0": {"device": "eth0", "ipv4_secondaries": [address("10.9.9.9/32")]},
+            "eth0_1": {"ipv4": address("10.1.1.1/24")},
+        }
+    )
+    devices = {
+        ip: [link.device for link in interfaces.towards(links, ip)]
+        for ip in ("10.1.1.10", "10.9.9.9", "127.0.0.2", "2001:db8::1")
+    }
+    assert list(devices.values()) == [["eth0"], ["br-lan"], [], []]

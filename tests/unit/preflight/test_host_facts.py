@@ -364,3 +364,21 @@ def test_systemd_unit_written_by_collection_release_0_1_0_is_recognised():
     assert system.is_former(f"{unit}AssertPathIsMountPoint=/mnt/minio/drive1\n")
     assert not system.is_former(f"{unit}Wants=mnt-minio-drive1.mount\n")
     assert not system.is_former("[Unit]\nAssertPathIsMountPoint=/srv\n")
+
+
+@pytest.mark.parametrize(
+    ("rpm", "dnf", "unavailable"),
+    [
+        ("exit 0", "exit 0", []),
+        ("exit 1", "echo certbot-0:3.1.0-1.el9.noarch", []),
+        ("exit 1", "exit 0", ["certbot"]),
+        ("exit 1", "exit 1", []),
+    ],
+    ids=["installed", "in a repository", "in none", "dnf fails"],
+)
+def test_package_is_unavailable_only_if_dnf_says_so(rpm, dnf, unavailable, tmp_path, monkeypatch):
+    for name, script in {"rpm": rpm, "dnf": dnf}.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert system.unavailable(["certbot"]) == unavailable

@@ -238,8 +238,23 @@ BAD = {
         ["minio1", "minio2, minio3", "192.0.2.12"],
     ),
     "controller outside the admin networks": (
-        host("minio1", refused_client="203.0.113.5"),
-        ["minio1", "203.0.113.5", "minio_admin_networks"],
+        host("lb1", refused_client="203.0.113.5"),
+        ["lb1", "203.0.113.5", "minio_admin_networks"],
+    ),
+    "VIP without load balancers": (
+        both(
+            option(shared_address="192.0.2.10"),
+            lambda c: c.groups.update({"minio-lb": c.groups.pop("minio_lb")}),
+        ),
+        ["minio_lb_address is 192.0.2.10", "rename the group minio-lb to minio_lb"],
+    ),
+    "certbot without EPEL": (
+        host("lb1", unavailable=["certbot"]),
+        ["lb1", "certbot", "minio_lb_acme_names", "EPEL"],
+    ),
+    "load balancer cannot resolve a node": (
+        host("lb1", peers=[{"name": "minio2", "addresses": [], "error": "unknown"}]),
+        ["lb1 cannot resolve minio2", "minio_address"],
     ),
     "hosts file overwritten by cloud-init": (
         host("minio1", lost_at_boot=["minio2"]),

@@ -369,3 +369,19 @@ def test_api_playbooks_need_no_ssh_without_the_lock(preflight):
     variables = {**GOOD, "minio_lock": False, "__minio_needs": "api"}
     output, status, connected = preflight(variables, playbook="_begin")
     assert (status, connected) == (0, False), output
+
+
+def test_mistakes_of_an_existing_project_are_named_before_any_connection(preflight, tmp_path):
+    (inventory := tmp_path / "hosts.ini").write_text(
+        "[minio_server]\nminio[1:3]\n[all:vars]\n"
+        'minio_server_drives=[{"path": "/mnt/minio/drive1", "format": true}]\n'
+        "minio_address={{ ansible_facts.eth0.ipv4.address }}\n"
+    )
+    output, status, connected = preflight({}, inventory)
+    assert status and not connected
+    for words in (
+        "minio_server_drives is not a list; an INI file",
+        "minio_address depends on host facts",
+        "do not reach an imported playbook",
+    ):
+        assert words in " ".join(output.split()), output

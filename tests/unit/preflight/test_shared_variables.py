@@ -143,8 +143,10 @@ def test_variables_compared_only_among_minio_nodes_are_not_used_on_other_hosts()
     # Preflight compares these variables only among MinIO nodes, although other hosts read them too.
     # That is safe: load balancers use only the host names in minio_server_pools and the domain in
     # minio_server_settings, and they block CVEs based on the releases that the nodes actually run.
+    # minio_server_manage_hosts_file is read from a node.
     allowed = {
         "minio_server_hosts",
+        "minio_server_manage_hosts_file",
         "minio_server_pools",
         shared.SETTINGS,
         "minio_watchdog_vote_port",
