@@ -8,11 +8,11 @@ __minio_prometheus_is_packaged: "{{ ansible_facts.os_family in __minio_prometheu
 __minio_prometheus_archives:
   - name: prometheus
     part: monitor
-    url: https://github.com/prometheus/prometheus/releases/download/v3.5.0/prometheus-3.5.0.linux-{{ __minio_architecture }}.tar.gz
-    folder: prometheus-3.5.0.linux-{{ __minio_architecture }}
+    url: https://github.com/prometheus/prometheus/releases/download/v3.13.5/prometheus-3.13.5.linux-{{ __minio_architecture }}.tar.gz
+    folder: prometheus-3.13.5.linux-{{ __minio_architecture }}
     programs: [prometheus, promtool]
-    amd64: e811827af26d822afb09a4f28314f61b618b12cff5369835a67f674d8b46f39a
-    arm64: 173389cc42bf09c4e6e54cb53fa07a5a835d7c261e14775d2183181d6e385d1c
+    amd64: 0388822ace519c5a3a8ef556a541ce1b536e21d872f82deded465bd27a5a0699
+    arm64: e705357ffa5b3189e98bf145d044364d75dd994470c706a07731292932b2ee0f
   - name: alertmanager
     part: monitor
     url: https://github.com/prometheus/alertmanager/releases/download/v0.28.1/alertmanager-0.28.1.linux-{{ __minio_architecture }}.tar.gz
