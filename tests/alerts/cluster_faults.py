@@ -18,6 +18,7 @@ from tests.support.builds import unpatched
 from tests.support.drives import fill, injected, mounted
 from tests.support.endpoint import ACCESS_KEY
 from tests.support.load import repeating
+from tests.support.network import black_hole
 from tests.support.nodes import NO_SCANNER
 from tests.support.s3 import must, receive
 from tests.support.waiting import eventually, until
@@ -221,3 +222,16 @@ def scrub_stops(monitor, nodes):
         healers.kill(1)
     monitor.collectors[1]["healer"] = status
     yield ["overdue"]
+
+
+def no_load_balancer_holds_the_VIP(monitor, _nodes):  # noqa: N802 named after its row
+    with black_hole("127.0.0.2") as address:
+        for node in (1, 2):
+            monitor.collectors[node]["vip"] = address
+        yield ["minio1 does not take it", "minio2 does not take it"]
+
+
+def two_load_balancers_hold_the_VIP(monitor, nodes):  # noqa: N802 named after its row
+    for node in (1, 2):
+        monitor.collectors[node]["vip"] = f"127.0.0.1:{nodes.address(node).partition(':')[2]}"
+    yield ["among them minio1", "among them minio2"]

@@ -10,6 +10,7 @@ import itertools
 import os
 import socket
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 
 # Yields the TCP ports for test servers. Each pytest-xdist worker has its own range of 1000, so that parallel tests do not
@@ -46,6 +47,14 @@ def reserve_port(host: str) -> socket.socket:
             continue
         holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         return holder
+
+
+@contextlib.contextmanager
+def black_hole(host: str) -> Iterator[str]:
+    """Yield a HOST:PORT that does not respond to connections, because its accept queue is full."""
+    with socket.create_server((host, 0), backlog=0) as server:
+        with socket.create_connection(server.getsockname()):
+            yield f"{host}:{server.getsockname()[1]}"
 
 
 def self_signed(folder: Path) -> Path:

@@ -116,14 +116,16 @@ def collector(inputs: Data) -> dict[str, Any]:
     That script's docstring describes the keys.
     `inputs`: is_server, is_balancer, is_monitor, tls, servers, addresses (by name), ca_file,
     server_name, health_path, healer_dir, ports (minio, balancer, prometheus, nginx_status),
-    listen (the listen addresses of minio and prometheus), acme_file (or empty).
+    listen (the listen addresses of minio and prometheus), acme_file and vip (or empty).
     """
     server, balancer, tls = inputs["is_server"], inputs["is_balancer"], inputs["tls"]
     ports, scheme = inputs["ports"], "https" if tls else "http"
     runs = {"minio": server, "balancer": balancer, "prometheus": inputs["is_monitor"]}
     public = {"public": inputs["acme_file"]} if balancer and inputs.get("acme_file") else {}
     local = {name: local_address(inputs.get("listen", {}).get(name)) for name in runs}
+    vip = {"vip": f"{inputs['vip']}:{ports['balancer']}"} if balancer and inputs.get("vip") else {}
     return {
+        **vip,
         "served": {name: f"{local[name]}:{ports[name]}" for name in runs if runs[name] and tls},
         "files": {"ca": inputs["ca_file"], **public} if tls else {},
         "upstreams": {

@@ -87,6 +87,8 @@ INHIBITS = (
     ("MinioReplicationFailing", ("MinioReplicationBacklog",), ()),
     ("MinioWriteQuorumLost", ("MinioBalancerNotServing", *_OUTAGE), ()),
     ("MinioBalancerNotServing", _OUTAGE, ()),
+    # By node: a load balancer that serves and still does not take the VIP has another fault.
+    ("MinioBalancerNotServing", ("MinioVipMissing",), ("node",)),
     # Neither has a node: these are the other cluster-wide scrapes.
     ("MinioClusterMetricsMissing", ("MinioTargetDown",), ("node",)),
     ("MinioErrorRatio", ("MinioApiErrors",), ()),

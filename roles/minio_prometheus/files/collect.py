@@ -7,14 +7,16 @@
 
 CONFIG is JSON: {"served": {endpoint: "host:port"}, "files": {endpoint: path}, "upstreams": {node: url}, "health": url or "",
 "nginx": url of its stub_status or "", "minio": url of this host's server or "", "ca_file": path or "", "server_name": str, "unit": "minio.service" or "",
-"healer": path of minio-healer's status or ""}.
+"healer": path of minio-healer's status or ""}. A load balancer with a virtual IP (VIP) also has "vip": "address:port".
 Standard library only.
 """
 
 from __future__ import annotations
 
+import contextlib
 import datetime
 import hashlib
+import ipaddress
 import json
 import os
 import re
@@ -31,18 +33,19 @@ TIMEOUT = 3
 # Seconds after which the service minio-healer counts as stopped if it has not updated its status file. Keep it equal to the value
 # in module_utils/_node/redundancy.py.
 STALE = 300
-# Matches the validity period in a DER certificate: two times, each UTCTime (0x17) or GeneralizedTime (0x18). The groups capture the expiry.
-VALIDITY = re.compile(
-    rb"\x30[\x1e-\x22](?:\x17\x0d\d{12}Z|\x18\x0f\d{14}Z)(?:\x17\x0d(\d{12}Z)|\x18\x0f(\d{14}Z))"
-)
+# Matches the validity period in a DER certificate: two times, each UTCTime (0x17) or GeneralizedTime (0x18). The groups capture their digits.
+VALIDITY = re.compile(rb"\x30[\x1e-\x22]" + 2 * rb"(?:\x17\x0d|\x18\x0f)(\d{12}|\d{14})Z")
 # Matches the names of MINIO_* variables that can contain secrets. They are left out of the checksum of MinIO's environment, which
 # is published as a metric and could be brute-forced.
 SECRET = re.compile(r"PASS|SECRET|KEY|TOKEN|ROOT_USER|MINIO_OPTS")
 HELP = {
     "oracle1_minio_certificate_expiry_timestamp_seconds": "Expiry of the certificate, as a Unix timestamp.",
+    "oracle1_minio_certificate_lifetime_seconds": "Length of the certificate's validity period.",
     "oracle1_minio_certificate_readable": "Whether the certificate could be read.",
     "oracle1_minio_balancer_upstream_up": "Whether the node passes a health check from this load balancer, over verified TLS.",
     "oracle1_minio_balancer_serving": "Whether the load balancer's health check reports that the cluster accepts writes.",
+    "oracle1_minio_balancer_vip_held": "Whether this load balancer holds the virtual IP.",
+    "oracle1_minio_balancer_vip_reachable": "Whether this load balancer holds the virtual IP, or gets a response from it.",
     "oracle1_minio_environment_info": "Checksum of the MINIO_* variables of the running server, excluding secrets.",
     "oracle1_minio_requests_limit": "The server's limit of concurrent S3 requests. Further requests get status 429.",
     "oracle1_minio_requests_free": "Number of further concurrent S3 requests that the server would accept.",
@@ -77,16 +80,20 @@ COUNTED = (
 )
 
 
-def not_after(der: bytes) -> float:
-    """The certificate's expiry as a Unix timestamp. Raises ValueError if it has no validity field."""
+def validity(der: bytes) -> tuple[float, float]:
+    """The certificate's start and expiry as Unix timestamps. Raises ValueError if it has no validity field."""
     found = VALIDITY.search(der)
     if not found:
         raise ValueError("no validity")
-    text = (found[1] or found[2]).decode()
-    # Two-digit years from 50 to 99 mean 19xx (RFC 5280).
-    text = text if found[2] else ("19" if text[:2] >= "50" else "20") + text
+    return timestamp(found[1].decode()), timestamp(found[2].decode())
+
+
+def timestamp(digits: str) -> float:
+    if len(digits) == 12:
+        # Two-digit years from 50 to 99 mean 19xx (RFC 5280).
+        digits = ("19" if digits[:2] >= "50" else "20") + digits
     return (
-        datetime.datetime.strptime(text, "%Y%m%d%H%M%SZ")
+        datetime.datetime.strptime(digits, "%Y%m%d%H%M%S")
         .replace(tzinfo=datetime.timezone.utc)
         .timestamp()
     )
@@ -202,6 +209,28 @@ def nginx_counters(url: str) -> list[tuple[str, dict, float]]:
     ]
 
 
+def virtual_ip(address: str) -> list[tuple[str, dict, float]]:
+    """Whether this host holds the VIP, and whether any host does. `address` includes a port."""
+    host, dummy, port = address.rpartition(":")
+    vip, held = ipaddress.ip_address(host.strip("[]")), False
+    family = socket.AF_INET6 if vip.version == 6 else socket.AF_INET
+    # This sends no packet. The kernel chooses the VIP as the source only if the host has it.
+    with contextlib.suppress(OSError), socket.socket(family, socket.SOCK_DGRAM) as probe:
+        probe.connect((str(vip), int(port)))
+        held = ipaddress.ip_address(probe.getsockname()[0]) == vip
+    reachable = True
+    try:
+        if not held:
+            socket.create_connection((str(vip), int(port)), timeout=TIMEOUT).close()
+    except OSError as error:
+        # A reset comes from a holder, too.
+        reachable = isinstance(error, ConnectionRefusedError)
+    return [
+        ("oracle1_minio_balancer_vip_held", {}, int(held)),
+        ("oracle1_minio_balancer_vip_reachable", {}, int(reachable)),
+    ]
+
+
 def main_pid(unit: str) -> str:
     return subprocess.run(
         ["/usr/bin/systemctl", "show", unit, "-p", "MainPID", "--value"],
@@ -233,16 +262,18 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
     for reader, wanted in ((served, config["served"]), (in_file, config["files"])):
         for endpoint, place in wanted.items():
             try:
-                found.append(
-                    (
-                        "oracle1_minio_certificate_expiry_timestamp_seconds",
-                        {"endpoint": endpoint},
-                        not_after(reader(place)),
-                    )
-                )
-                found.append(("oracle1_minio_certificate_readable", {"endpoint": endpoint}, 1))
+                start, end = validity(reader(place))
+                values = {
+                    "expiry_timestamp_seconds": end,
+                    "lifetime_seconds": end - start,
+                    "readable": 1,
+                }
             except (OSError, ValueError):
-                found.append(("oracle1_minio_certificate_readable", {"endpoint": endpoint}, 0))
+                values = {"readable": 0}
+            found += [
+                (f"oracle1_minio_certificate_{name}", {"endpoint": endpoint}, value)
+                for name, value in values.items()
+            ]
     for node, url in config["upstreams"].items():
         healthy = status(url, config["ca_file"], config["server_name"]) == 200
         found.append(("oracle1_minio_balancer_upstream_up", {"upstream": node}, int(healthy)))
@@ -250,6 +281,8 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
         found.append(
             ("oracle1_minio_balancer_serving", {}, int(status(config["health"], "", "") == 200))
         )
+    if config.get("vip"):
+        found += virtual_ip(config["vip"])
     if config["nginx"]:
         found += nginx_counters(config["nginx"])
     if config["minio"]:

@@ -176,6 +176,7 @@ __minio_prometheus_collector_inputs:
   server_name: "{{ minio_tls_shared_name }}"
   acme_file: "{{ __minio_lb_acme_dir ~ '/public.crt' if minio_lb_acme_names else '' }}"
   health_path: "{{ minio_lb_health_path }}"
+  vip: "{{ minio_lb_address }}"
   healer_dir: "{{ __minio_healer_state_dir }}"
   ports:
     minio: "{{ minio_server_api_port }}"

@@ -8,6 +8,7 @@ from __future__ import annotations
 import datetime
 import importlib.util
 import json
+import socket
 import ssl
 import subprocess
 import threading
@@ -20,6 +21,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
+from tests.support.network import black_hole
 from tests.unit.prometheus import rendered
 
 SPEC = importlib.util.spec_from_file_location("collect", rendered.ROLE / "files" / "collect.py")
@@ -81,6 +83,30 @@ def test_certificate_expiry_is_read_from_a_file(end, tmp_path):
     )
     assert found["oracle1_minio_certificate_expiry_timestamp_seconds"] == end.timestamp()
     assert found["oracle1_minio_certificate_readable"] == 1
+    start = datetime.datetime(2020, 1, 1, tzinfo=datetime.timezone.utc)
+    assert found["oracle1_minio_certificate_lifetime_seconds"] == (end - start).total_seconds()
+
+
+def vip_metrics(address: str) -> list[str]:
+    text = collect.exposition(collect.samples({**NOTHING, "vip": address}))
+    return [line.removeprefix("oracle1_minio_balancer_vip_") for line in text.splitlines()[2::3]]
+
+
+# Linux answers for all of 127.0.0.0/8, but the host's own address is 127.0.0.1.
+@pytest.mark.parametrize(("vip", "held"), [("127.0.0.1", 1), ("127.0.0.2", 0)])
+@pytest.mark.parametrize("listens", [True, False])
+def test_vip_is_reachable_if_any_host_holds_it(vip, held, listens):
+    with socket.socket() as holder:
+        holder.bind((vip, 0))
+        if listens:
+            holder.listen()
+        assert vip_metrics(f"{vip}:{holder.getsockname()[1]}") == [f"held {held}", "reachable 1"]
+
+
+def test_vip_that_does_not_respond_is_unreachable(monkeypatch):
+    monkeypatch.setattr(collect, "TIMEOUT", 0.2)
+    with black_hole("127.0.0.2") as address:
+        assert vip_metrics(address) == ["held 0", "reachable 0"]
 
 
 class Answer(BaseHTTPRequestHandler):

@@ -93,6 +93,15 @@ def test_metrics_collector_on_a_load_balancer_checks_the_health_of_every_node():
     assert (found["health"], found["minio"]) == ("https://127.0.0.1:9000/health", "")
 
 
+@pytest.mark.parametrize(
+    ("is_balancer", "vip", "watched"),
+    [(True, "192.0.2.10", "192.0.2.10:9000"), (True, "", None), (False, "192.0.2.10", None)],
+)
+def test_only_load_balancers_watch_the_vip(is_balancer, vip, watched):
+    found = monitoring.collector({**COLLECTOR, "is_balancer": is_balancer, "vip": vip})
+    assert found.get("vip") == watched
+
+
 def test_metrics_collector_checks_no_certificates_when_tls_is_off():
     found = monitoring.collector({**COLLECTOR, "is_server": True, "tls": False})
     assert (found["served"], found["files"], found["ca_file"]) == ({}, {}, "")

@@ -47,6 +47,8 @@ class Case:
     step: int = 30
     # Further metrics that the test case feeds to promtool, with values that stay the same before, during and after the fault.
     steady: dict[str, Any] = field(default_factory=dict)
+    # Further alerts that fire, each with the labels that differ from `labels`.
+    others: list[dict[str, str]] = field(default_factory=list)
 
 
 def c(job: str, **labels: str) -> str:
@@ -86,6 +88,15 @@ END = "oracle1_minio_certificate_expiry_timestamp_seconds" + c(
     "node", node="minio1", endpoint="minio"
 )
 CERTIFICATE = {"job": "node", "cluster": "one", "node": "minio1", "endpoint": "minio"}
+
+
+def vip(kind: str, host: str) -> str:
+    return f"oracle1_minio_balancer_vip_{kind}" + c("node", node=host)
+
+
+def collected(host: str) -> str:
+    return "node_textfile_mtime_seconds" + c("node", node=host, file="/x/oracle1_minio_host.prom")
+
 
 CASES: dict[str, Case] = {
     "MinioNodeDown": Case(
@@ -333,6 +344,18 @@ CASES: dict[str, Case] = {
         {"oracle1_minio_balancer_serving" + c("node", node="lb1"): (1, 0)},
         labels={"job": "node", "cluster": "one", "node": "lb1"},
     ),
+    # The holder lb2 dies with its exporter, and lb1 does not take over.
+    "MinioVipMissing": Case(
+        {vip("reachable", "lb1"): (1, 0), vip("reachable", "lb2"): (1, None)},
+        labels={"job": "node", "cluster": "one", "node": "lb1"},
+        window=300,
+    ),
+    "MinioVipDuplicate": Case(
+        {vip("held", "lb1"): (0, 1)},
+        steady={vip("held", "lb2"): 1, collected("lb1"): "0+{step}", collected("lb2"): "0+{step}"},
+        labels={"job": "node", "cluster": "one", "node": "lb1"},
+        others=[{"node": "lb2"}],
+    ),
     "MinioTargetDown": Case(
         {"up" + c("node", node="lb1", instance="i"): (1, 0)},
         labels={"job": "node", "cluster": "one", "node": "lb1", "instance": "i"},
@@ -450,7 +473,10 @@ def story(name: str) -> dict[str, Any]:
     moments = [
         seen(begin - case.step),
         *([seen(begin + max(0, hold - 2 * case.step))] if hold > case.step else []),
-        seen(end - case.step, fired),
+        seen(
+            end - case.step,
+            *({"exp_labels": fired["exp_labels"] | other} for other in [{}, *case.others]),
+        ),
         seen((sum(steps) - 1) * case.step),
     ]
     # Set group_eval_order, or promtool evaluates the rule groups in any order. An alert that is evaluated before its recording rule would see an old sample,
@@ -520,6 +546,82 @@ def test_node_outage_does_not_fire_the_alert_that_storage_will_soon_be_full(tmp_
         "alert_rule_test": [{"eval_time": "27h", "alertname": "MinioFullSoon", "exp_alerts": []}],
     }
     check("MinioFullSoon", told, tmp_path)
+
+
+def check_firing(name, series, fires, tmp_path):
+    """Check whether the alert fires at any time of 20 minutes. `series` has a sample every 15 s."""
+    query = {
+        "expr": f'max(max_over_time(ALERTS{{alertname="{name}", alertstate="firing"}}[1h]))',
+        "eval_time": "20m",
+        "exp_samples": [{"labels": "{}", "value": 1}] * fires,
+    }
+    test = {
+        "interval": "15s",
+        "input_series": [{"series": key, "values": value} for key, value in series.items()],
+        "promql_expr_test": [query],
+    }
+    check(name, story(name) | {"evaluation_interval": "15s", "tests": [test]}, tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "lifetime", "left", "warning", "critical"),
+    [
+        # Half a day after the renewal became due.
+        ("public", 90, 29.5, False, False),
+        ("public", 64, 20.8, False, False),
+        ("public", 45, 14.5, False, False),
+        ("public", 6, 2.5, False, False),
+        ("public", 180, 29.5, False, False),
+        # The renewal fails.
+        ("public", 90, 22, True, False),
+        ("public", 64, 15.5, True, False),
+        ("public", 45, 11, True, False),
+        ("public", 45, 6.9, True, True),
+        ("public", 6, 0.9, True, True),
+        ("public", 90, -1, True, True),
+        ("balancer", 90, 29.5, True, False),
+    ],
+)
+def test_public_certificate_alerts_only_if_its_renewal_is_overdue(
+    endpoint, lifetime, left, warning, critical, tmp_path
+):
+    labels = c("node", node="lb1", endpoint=endpoint)
+    series = {
+        f"oracle1_minio_certificate_expiry_timestamp_seconds{labels}": f"{left * DAY:.0f}+0x80",
+        f"oracle1_minio_certificate_lifetime_seconds{labels}": f"{lifetime * DAY}+0x80",
+    }
+    check_firing("MinioCertificateExpiry", series, warning, tmp_path)
+    check_firing("MinioCertificateExpiryCritical", series, critical, tmp_path)
+
+
+HARMLESS = {
+    "failover seen as two holders": {
+        vip("held", "lb1"): "1+0x23 0+0x57",
+        vip("held", "lb2"): "0+0x19 1+0x61",
+    },
+    "failover seen as no holder": {
+        vip("reachable", "lb1"): "1+0x19 0+0x3 1+0x57",
+        vip("reachable", "lb2"): "1+0x19 0+0x3 1+0x57",
+    },
+    "the holder's exporter is down": {
+        vip("held", "lb1"): "1+0x19 stale",
+        vip("reachable", "lb1"): "1+0x19 stale",
+    },
+    "the former holder's collector has stopped": {
+        collected("lb1"): "0+15x20 300+0x60",
+        vip("held", "lb2"): "0+0x19 1+0x61",
+    },
+    "one load balancer is cut off from the VIP": {vip("reachable", "lb2"): "0+0x80"},
+}
+
+
+@pytest.mark.parametrize("situation", HARMLESS)
+@pytest.mark.parametrize("name", ["MinioVipMissing", "MinioVipDuplicate"])
+def test_vip_alerts_do_not_fire_while_one_host_holds_it(name, situation, tmp_path):
+    usual = {vip("held", "lb1"): "1+0x80", vip("held", "lb2"): "0+0x80"}
+    for host in ("lb1", "lb2"):
+        usual |= {vip("reachable", host): "1+0x80", collected(host): "0+15x80"}
+    check_firing(name, usual | HARMLESS[situation], False, tmp_path)
 
 
 @pytest.mark.parametrize("name", sorted(ALERTS))
