@@ -1,5 +1,6 @@
 ---
 # Uninstall the cluster. The data stays on the drives unless minio_server_destroy_data is true.
+# The load balancers keep their public certificates for a reinstallation (docs/tls.md).
 #   ansible-playbook playbooks/destroy.yml -i inventories/prod -e minio_destroy_confirm=<the cluster's name>
 - name: Require confirmation
   hosts: minio_server:minio_lb

@@ -1,7 +1,7 @@
 ---
-# Verify the cluster: nodes, drives, quorum, versions, certificates, and an S3 round trip through the load balancer.
-- name: Probe every node and load balancer
-  hosts: minio_server:minio_lb
+# Verify the cluster: nodes, drives, quorum, versions, certificates, monitoring, and an S3 round trip through the load balancer.
+- name: Probe every node, load balancer and monitor
+  hosts: minio_server:minio_lb:minio_monitoring
   strategy: linear
   gather_facts: false
   become: true

@@ -43,6 +43,46 @@ options:
     type: str
     default: ""
     version_added: 1.2.0
+  acme:
+    description: Check the public certificate that the load balancer on this host serves.
+    type: dict
+    version_added: 1.5.0
+    suboptions:
+      names:
+        description: The public names.
+        type: list
+        elements: str
+        required: true
+      port:
+        description: The load balancer's port.
+        type: int
+        required: true
+      directory:
+        description: The directory with the order and its certificate.
+        type: path
+        required: true
+  prometheus:
+    description: List the scrape targets of the Prometheus at O(url), instead of all other probes.
+    type: dict
+    version_added: 1.5.0
+    suboptions:
+      user:
+        description: User for basic authentication.
+        type: str
+        required: true
+      password:
+        description: That user's password.
+        type: str
+        required: true
+      hosts:
+        description: The hosts whose targets must be up.
+        type: list
+        elements: str
+        required: true
+      wait_timeout:
+        description: Seconds to wait for the next scrape of such a target that is not up.
+        type: float
+        default: 0
 attributes:
   check_mode:
     support: full
@@ -64,15 +104,15 @@ EXAMPLES = r"""
 RETURN = r"""
 ok:
   description: Whether the status was 200.
-  returned: always
+  returned: without O(prometheus)
   type: bool
 status:
   description: The HTTP status, or 0 if there was no response.
-  returned: always
+  returned: without O(prometheus)
   type: int
 error:
   description: The connection error. Empty if there was a response.
-  returned: always
+  returned: without O(prometheus)
   type: str
 write_quorum:
   description: Write quorum of each erasure set, as reported by MinIO. Absent for other endpoints.
@@ -84,7 +124,7 @@ healing_drives:
   type: int
 certificate:
   description: Expiry of the served certificate. Empty without TLS.
-  returned: always
+  returned: without O(prometheus)
   type: dict
   contains:
     not_after:
@@ -95,13 +135,13 @@ certificate:
       type: int
 addresses:
   description: The host's addresses.
-  returned: always
+  returned: without O(prometheus)
   type: list
   elements: str
   version_added: 1.2.0
 peers:
   description: Each of O(peers) with C(name), C(addresses) and C(error).
-  returned: always
+  returned: without O(prometheus)
   type: list
   elements: dict
   version_added: 1.2.0
@@ -111,6 +151,60 @@ vip_rivals:
   type: list
   elements: str
   version_added: 1.2.0
+vip_interfaces:
+  description:
+    - C(holding) lists the interfaces that have O(vip), and C(subnet) those with another address
+      whose subnet contains it.
+  returned: when this host holds O(vip)
+  type: dict
+  version_added: 1.5.0
+acme:
+  description: State of the public certificate.
+  returned: with O(acme)
+  type: dict
+  version_added: 1.5.0
+  contains:
+    names:
+      description: The names that were checked.
+      type: list
+      elements: str
+    faults:
+      description: For each name without a valid certificate, the reason.
+      type: dict
+    untrusted:
+      description: For each name whose certificate the system trust store rejects, the reason.
+      type: dict
+    days_left:
+      description: Full days until the certificate expires. Absent without a valid one.
+      type: int
+    overdue:
+      description: Whether the certificate should have been renewed.
+      type: bool
+    order_due:
+      description: Whether the certificate is missing, invalid or overdue, or an order is open.
+      type: bool
+    order_error:
+      description: Why the last order failed. Empty if it did not.
+      type: str
+prometheus:
+  description: The scrape targets.
+  returned: with O(prometheus)
+  type: dict
+  version_added: 1.5.0
+  contains:
+    error:
+      description: Why Prometheus could not be queried. Empty if it could.
+      type: str
+    targets:
+      description:
+        - Each target with C(job), C(host), C(health) and C(error). C(required) is false for the
+          user's own jobs, and for hosts outside O(prometheus.hosts).
+      type: list
+      elements: dict
+    missing:
+      description: The hosts of O(prometheus.hosts) that have no target.
+      type: list
+      elements: str
 load_balancer:
   description:
     - State of this load balancer. C(drained) lists the drained nodes, and C(stopped) is true if it
@@ -132,9 +226,9 @@ from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.oracle1.minio.plugins.module_utils._facts import system
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import acme, system
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import vip as free_address
-from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain
+from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain, targets
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
 
@@ -166,6 +260,7 @@ def network_state(peers: list[str], vip: str) -> dict[str, Any]:
     rivals = free_address.rivals(vip, 0.3) if vip else None
     if rivals is not None:
         found["vip_rivals"] = rivals
+        found["vip_interfaces"] = free_address.interfaces(vip)
     settings = lb_drain.read(lb_drain.SETTINGS)
     if settings:
         found["load_balancer"] = {
@@ -184,13 +279,37 @@ def main() -> None:
             "unit": {"type": "str"},
             "peers": {"type": "list", "elements": "str", "default": []},
             "vip": {"type": "str", "default": ""},
+            "acme": {
+                "type": "dict",
+                "options": {
+                    "names": {"type": "list", "elements": "str", "required": True},
+                    "port": {"type": "int", "required": True},
+                    "directory": {"type": "path", "required": True},
+                },
+            },
+            "prometheus": {
+                "type": "dict",
+                "options": {
+                    "user": {"type": "str", "required": True},
+                    "password": {"type": "str", "required": True, "no_log": True},
+                    "hosts": {"type": "list", "elements": "str", "required": True},
+                    "wait_timeout": {"type": "float", "default": 0},
+                },
+            },
         },
         supports_check_mode=True,
     )
+    where = module.params["url"], module.params["ca_path"], module.params["timeout"]
     try:
-        result = probe(module.params["url"], module.params["ca_path"], module.params["timeout"])
+        server = Node(*where)
     except ValueError as error:
         module.fail_json(msg=f"url: {error}")
+    if module.params["prometheus"]:
+        scraped = targets.settled(server, **module.params["prometheus"])
+        module.exit_json(changed=False, prometheus=scraped)
+    result = probe(*where)
+    if module.params["acme"]:
+        result["acme"] = acme.state(**module.params["acme"], timeout=server.timeout)
     if not result["ok"] and module.params["unit"]:
         tail = subprocess.run(
             ["journalctl", "-u", module.params["unit"], "-n", "20", "--no-pager", "-o", "cat"],

@@ -66,6 +66,19 @@ options:
     elements: str
     default: []
     version_added: 1.2.0
+  monitors:
+    description:
+      - Results of M(oracle1.minio.endpoint_info) with its option C(prometheus), by host name.
+      - If empty, the scrape targets are not checked.
+    type: dict
+    default: {}
+    version_added: 1.5.0
+  warn_only:
+    description: Names of checks whose failure is only a warning, for example V(monitoring).
+    type: list
+    elements: str
+    default: []
+    version_added: 1.5.0
   report:
     description: File to write the check results to, as JSON.
     type: path
@@ -138,6 +151,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     round_trip,
     table,
 )
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_services import (
+    check_public_names,
+    check_targets,
+    tolerate,
+)
 
 SPEC = {
     **CONNECTION,
@@ -151,6 +169,8 @@ SPEC = {
     "redundancy": {"type": "dict", "default": {}},
     "parity": {"type": "int"},
     "drained": {"type": "list", "elements": "str", "default": []},
+    "monitors": {"type": "dict", "default": {}},
+    "warn_only": {"type": "list", "elements": "str", "default": []},
     "report": {"type": "path"},
 }
 
@@ -171,6 +191,8 @@ def main() -> None:
         }
     )
     checks = check_probes(wanted, params["probes"]) if params["probes"] else []
+    checks += check_public_names(params["probes"], wanted.certificate_days)
+    checks += check_targets(params["monitors"])
     # Before the first request, which fails if the server's configuration is lost.
     if params["redundancy"]:
         checks += check_damage(params["redundancy"])
@@ -191,6 +213,7 @@ def main() -> None:
         checks.append(round_trip(client, params["bucket"]))
     except Problem as error:
         checks.append({"name": "admin API", "ok": False, "detail": str(error)})
+    checks = tolerate(checks, params["warn_only"])
     if params["report"]:
         with open(params["report"], "w", encoding="utf-8") as report:
             json.dump({"endpoint": params["endpoint"], "checks": checks}, report, indent=2)

@@ -236,6 +236,9 @@ monitoring minio_grafana:
 
 verify minio_report:
   - [minio_verify_certificate_days, 3, verify.certificate_days, 3]
+  - [minio_lb_port, 443, endpoint_info.acme, '"port": 443', acme]
+  - [minio_prometheus_external_url, *url, endpoint_info.url, "https://127.0.0.1:9090/sub"]
+  - [minio_prometheus_listen_address, 192.0.2.11, endpoint_info.url, "https://192.0.2.11:9090"]
   - [minio_verify_repair_timeout, 7, redundancy_info.wait_timeout, 7]
   - [minio_verify_report, checks.json, verify.report, $PWD/checks.json]
 

@@ -29,7 +29,7 @@ usual:
     grafana_ini_default: {}
   results:
     apply: {results: []}
-    endpoint_info: {ok: true}
+    endpoint_info: {ok: true, acme: {order_due: false}}
     cluster_info: {info: {versions: ["2025-09-07T16:13:09Z"], drives: [], buckets: []}}
     command: {rc: 1, stdout: ""}
     controller_info: {controller: {python: python3, library_error: "", endpoints: [], neighbours: [], own: []}}

@@ -27,7 +27,7 @@ PEBBLE = {
     "certificate": "/etc/minio/certs/public.crt",
     "privateKey": "/etc/minio/certs/private.key",
     "httpPort": 80,
-    # Ten days are due for renewal, and for the alert.
+    # Debian 12's certbot renews below 30 days, so each of its runs gets a new certificate.
     "certificateValidityPeriod": 10 * 86400,
 }
 GUIDE = (ROOT / "docs/monitoring.md").read_text()
@@ -76,6 +76,11 @@ def test_public_certificate_is_renewed_while_a_host_is_down(cluster, site, tmp_p
     # The CA does not run yet.
     assert f"got no certificate for {NAME}" in green(site("deploy")).text
     assert private_ca_serves()
+    unverified = site("verify")
+    assert (
+        unverified.status != 0
+        and f"lb1 has no valid public certificate for {NAME}" in unverified.text
+    )
 
     start = "systemd-run -u pebble -E PEBBLE_VA_NOSLEEP=1 -E PEBBLE_WFE_NONCEREJECT=0 -E PEBBLE_AUTHZREUSE=0 pebble -config /run/pebble.json"
     sh(
@@ -94,7 +99,10 @@ def test_public_certificate_is_renewed_while_a_host_is_down(cluster, site, tmp_p
             host,
             "cat /etc/minio/certs/CAs/ca.crt >> /etc/ssl/certs/ca-certificates.crt; systemctl is-active minio-lb-acme.timer",
         )
-        order(host)
+    # No file has changed, but the certificate is missing.
+    green(site("deploy", "--tags", "lb"))
+    assert eventually(lambda: all(map(serial, BALANCERS)), 90)
+    assert green(site("deploy", "--tags", "lb")).changed() == []
     assert private_ca_serves() and serial("lb1", 9010) == serial("lb1")
 
     subprocess.run(["docker", "pause", container("minio1")], check=True)
@@ -147,12 +155,9 @@ def test_own_prometheus_loads_the_exported_files_and_ignores_its_other_targets(s
         try:
             # Five jobs on four nodes, and five node exporters.
             assert eventually(lambda: query("sum(up) == 25"), 180), query("up == 0")
-            assert eventually(
-                lambda: (
-                    len(query('ALERTS{alertname="MinioCertificateExpiry", endpoint="public"}')) == 3
-                ),
-                120,
-            )
+            lifetimes = 'oracle1_minio_certificate_lifetime_seconds{endpoint="public"}'
+            assert eventually(lambda: len(query(lifetimes)) == 3, 120)
+            assert query('ALERTS{endpoint="public"}') == []
             assert query("minio:erasure_set:write_margin") and query("up == 0")
             assert query('ALERTS{alertname="MinioTargetDown"}') == []
             groups = requests.get(f"{api}/rules", timeout=30).json()["data"]["groups"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check whether the virtual IP (VIP) and the VRRP router id are already in use.
+"""Check whether the virtual IP (VIP) and the VRRP router id are already in use, and where.
 
 Standard library only.
 """
@@ -10,6 +10,8 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import ipaddress
+import json
 import re
 import socket
 import struct
@@ -63,6 +65,26 @@ def rivals(address: str, timeout: float) -> list[str] | None:
     with contextlib.suppress(OSError):
         return sorted(set(_answers(words[1], address, timeout)) - own)
     return []
+
+
+def interfaces(address: str) -> dict[str, list[str]]:
+    """Return the interfaces that have the address (`holding`), and those in its `subnet`."""
+    vip = ipaddress.ip_address(address)
+    try:
+        done = subprocess.run(["ip", "-json", "address"], capture_output=True, check=False)
+        links = json.loads(done.stdout)
+    except (OSError, ValueError):
+        links = []
+    own = [
+        (link["ifname"], ipaddress.ip_interface(f"{one['local']}/{one['prefixlen']}"))
+        for link in links
+        for one in link.get("addr_info", [])
+        if "local" in one
+    ]
+    return {
+        "holding": sorted({name for name, one in own if one.ip == vip}),
+        "subnet": sorted({name for name, one in own if one.ip != vip and vip in one.network}),
+    }
 
 
 def router_ids() -> list[int]:

@@ -54,9 +54,18 @@ def vip(probes: Probes) -> list[str]:
     if len(holders) > 1:
         return [
             f"{' and '.join(holders)} hold the VIP at the same time; allow VRRP (IP protocol 112) "
-            "between them, and run site.yml"
+            "between them, check that they reach each other on VRRP's interface, and run site.yml, "
+            "which gives all of them the same peers"
         ]
-    return [
+    misplaced = [
+        f"{name} holds the VIP on {', '.join(found['holding'])}, but its subnet is on "
+        f"{', '.join(found['subnet'])}, so clients would not learn of a failover; run site.yml"
+        for name, probe in probes.items()
+        # A VIP outside all subnets is routed to the host, and may be on any interface.
+        if (found := probe.get("vip_interfaces", {})).get("subnet")
+        and not set(found["holding"]) <= set(found["subnet"])
+    ]
+    return misplaced + [
         f"{name} holds the VIP, and so does the machine {', '.join(rivals)}; if that machine is a "
         "former load balancer, log in to it and run `systemctl disable --now minio-lb-address`"
         for name, rivals in holders.items()

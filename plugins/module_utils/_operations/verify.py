@@ -73,7 +73,8 @@ def check_probes(
         {seen["write_quorum"] for seen in probes.values() if seen and "write_quorum" in seen}
     )
     wrong = []
-    if quorums != [expected.write_quorum]:
+    # With --limit, the run may have only load balancers.
+    if quorums != [expected.write_quorum] and (quorums or set(probes) & set(expected.nodes)):
         wrong.append(
             f"the nodes report {quorums} as write quorum, but the topology needs "
             f"{expected.write_quorum}"
@@ -117,7 +118,7 @@ def _damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Mapping[
     return {host: (seen or {}).get("damage") or {} for host, seen in nodes.items()}
 
 
-def _first(names: list[str], most: int = 10) -> str:
+def first(names: list[str], most: int = 10) -> str:
     return ", ".join(names[:most]) + (f" and {len(names) - most} more" if names[most:] else "")
 
 
@@ -144,7 +145,7 @@ def _failure(item: Mapping[str, Any]) -> str:
 def _failures(items: list[Mapping[str, Any]] | None) -> str:
     if not items:
         return ", run heal.yml to list them"
-    return ": " + _first([_failure(item) for item in items])
+    return ": " + first([_failure(item) for item in items])
 
 
 def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str, Any]]:
@@ -153,7 +154,7 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
     told = [d["lost_settings"] for d in damage.values() if d.get("lost_settings") is not None]
     lost = sorted({item["file"] for items in told for item in items})
     problem = (
-        f"no drive has a usable copy of {_first(lost)}. If a drive that was removed still works, "
+        f"no drive has a usable copy of {first(lost)}. If a drive that was removed still works, "
         "put it back. Otherwise run heal.yml -e minio_heal_reset_settings=true, then configure.yml "
         "(docs/troubleshooting.md#settings-are-lost)"
     )
@@ -161,19 +162,19 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
     unreadable = {name for d in damage.values() for name in d.get("unreadable_accounts") or ()}
     if others := sorted(unreadable.difference(lost)):
         problems.append(
-            f"MinIO cannot read {_first(others)}. It denies the affected requests, and backups "
+            f"MinIO cannot read {first(others)}. It denies the affected requests, and backups "
             "lack the file. Create it again, or run configure.yml "
             "(docs/troubleshooting.md#an-account-or-policy-cannot-be-read)"
         )
     warnings = []
     if stray := [f"{host}:{path}" for host, d in damage.items() for path in d.get("stray", ())]:
         warnings.append(
-            f"WARNING: no bucket owns {_first(stray)}. If other hosts run from old snapshots, "
+            f"WARNING: no bucket owns {first(stray)}. If other hosts run from old snapshots, "
             "bring their current drives back and run heal.yml. Otherwise `mv` it off the drive"
         )
     if aside := [f"{d['set_aside']} on {host}" for host, d in damage.items() if d.get("set_aside")]:
         warnings.append(
-            f"WARNING: versions that too few drives have are set aside: {_first(aside)}. "
+            f"WARNING: versions that too few drives have are set aside: {first(aside)}. "
             "`journalctl -u minio | grep 'set aside'` names them. If hosts run from old snapshots, "
             "bring their current drives back within minio_server_set_aside_days and run heal.yml"
         )

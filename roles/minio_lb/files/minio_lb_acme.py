@@ -8,24 +8,34 @@
 DIRECTORY has order.json, with the keys url, email and names. nginx touches STAMP when it loads.
 certbot replaces key and certificate in two steps. So nginx reads a checked copy of both in
 one file, and can start wherever a renewal was interrupted.
+
+Two files in DIRECTORY tell the playbooks the result: ordered.json is the order that nginx's
+certificate fulfils, and error.txt has the reason why the last run failed.
 """
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import json
 import os
+import re
 import ssl
 import subprocess
 import sys
+import time
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 STATE = Path("/var/lib/minio-lb-acme")
 
 
-def order(directory: Path) -> Path:
-    """Run certbot, which keeps a certificate that is not due. Returns the certificate's folder."""
-    wanted = json.loads((directory / "order.json").read_text(encoding="utf-8"))
+def order(directory: Path, wanted: dict[str, Any]) -> tuple[Path, str]:
+    """Run certbot, which keeps a certificate that is not due.
+
+    Returns the certificate's folder, and the reason if certbot failed.
+    """
     names = ",".join(wanted["names"])
     # Another CA or other names need a new certificate at once.
     name = hashlib.sha256(f"{wanted['url']} {names}".encode()).hexdigest()[:16]
@@ -39,9 +49,36 @@ def order(directory: Path) -> Path:
         f"--domains={names}",
         f"--email={wanted['email']}" if wanted["email"] else "--register-unsafely-without-email",
     ]
-    if subprocess.run(command, check=False).returncode:
-        sys.exit("The order failed. nginx keeps its certificate.")
-    return STATE / "config/live" / name
+    live, log, started = STATE / "config/live" / name, STATE / "logs/letsencrypt.log", time.time()
+    done = subprocess.run(command, stderr=subprocess.PIPE, text=True, errors="replace", check=False)
+    print(done.stderr, end="", file=sys.stderr)
+    if not done.returncode:
+        return live, ""
+    # certbot 2.1 crashes while it reports a refusal, but its log has the CA's responses.
+    is_new = log.exists() and log.stat().st_mtime >= started
+    details = refusals(log.read_text(encoding="utf-8", errors="replace")) if is_new else []
+    own = re.sub(r"(?m)^(Saving debug log|Ask for help).*", "", done.stderr)
+    return live, "; ".join(details) or " ".join(own.split()) or f"exit status {done.returncode}"
+
+
+def refusals(log: str) -> list[str]:
+    """The `detail` of each problem document (RFC 8555, section 6.7) in certbot's log."""
+    found: list[str] = []
+    for start in re.finditer(r"(?m)^\{", log):
+        with contextlib.suppress(ValueError):
+            found += _details(json.JSONDecoder().raw_decode(log, start.start())[0])
+    return list(dict.fromkeys(found))
+
+
+def _details(value: Any) -> Iterator[str]:
+    if isinstance(value, dict):
+        # certbot retries after badNonce, so that is no reason.
+        if value.get("detail") and not str(value.get("type")).endswith(":badNonce"):
+            yield str(value["detail"])
+        value = list(value.values())
+    if isinstance(value, list):
+        for item in value:
+            yield from _details(item)
 
 
 def replace(path: Path, content: bytes, mode: int) -> None:
@@ -55,8 +92,7 @@ def replace(path: Path, content: bytes, mode: int) -> None:
     partial.replace(path)
 
 
-def main(directory: Path, stamp: Path) -> None:
-    live = order(directory)
+def install(live: Path, directory: Path, stamp: Path) -> None:
     chain, key = live / "fullchain.pem", live / "privkey.pem"
     ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(chain, key)
     pair, config = directory / "public.pem", directory / "public.conf"
@@ -66,6 +102,20 @@ def main(directory: Path, stamp: Path) -> None:
         subprocess.run(["systemctl", "try-reload-or-restart", "nginx"], check=True)
     # Monitoring reads this file, so it is written only after nginx has the certificate.
     replace(directory / "public.crt", (live / "cert.pem").read_bytes(), 0o644)
+
+
+def main(directory: Path, stamp: Path) -> None:
+    wanted, error = (directory / "order.json").read_bytes(), directory / "error.txt"
+    error.unlink(missing_ok=True)
+    live, reason = order(directory, json.loads(wanted))
+    if reason:
+        replace(error, reason.encode(), 0o644)
+    # After a reinstallation, the kept certificate serves even if the CA refuses or is down.
+    if not reason or (live / "fullchain.pem").exists():
+        install(live, directory, stamp)
+        replace(directory / "ordered.json", wanted, 0o644)
+    if reason:
+        sys.exit(f"The order failed: {reason}")
 
 
 if __name__ == "__main__":

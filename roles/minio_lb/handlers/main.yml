@@ -59,8 +59,3 @@
   failed_when:
     - __minio_lb_address_reloaded is failed
     - not ansible_check_mode
-
-- name: Order the public certificate
-  ansible.builtin.include_tasks: acme.yml
-  listen: minio_lb reload
-  when: minio_lb_acme_names | length > 0 and not ansible_check_mode

@@ -15,3 +15,7 @@
   oracle1.minio.lb_drain:
     nodes: "{{ minio_lb_drained }}"
     settings: "{{ __minio_lb_settings_file }}"
+
+- name: Order the public certificate if it is missing
+  ansible.builtin.include_tasks: acme.yml
+  when: minio_lb_acme_names | length > 0

@@ -28,6 +28,13 @@
       purge: true
       autoremove: true
 
+# destroy.yml keeps them for a reinstallation, because a CA issues only a few certificates a week for the same names.
+- name: remove | Delete the public certificates and the ACME account of a host that left the group
+  oracle1.minio.host:
+    files:
+      - {path: /var/lib/minio-lb-acme, state: absent}
+  when: not __minio_is_balancer
+
 - name: remove | Remove the units and helper scripts
   oracle1.minio.host:
     files:
@@ -51,6 +58,5 @@
       - {path: "{{ __minio_lb_acme_program }}", state: absent}
       - {path: "{{ __minio_lb_acme_unit }}.service", state: absent}
       - {path: "{{ __minio_lb_acme_unit }}.timer", state: absent}
-      - {path: /var/lib/minio-lb-acme, state: absent}
       # The drop-in marks nginx as managed by this collection. It is deleted last, so that the next run can finish an interrupted removal.
       - {path: "{{ __minio_lb_drop_in | dirname }}", state: absent}

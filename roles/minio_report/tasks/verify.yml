@@ -6,11 +6,16 @@
     unit: "{{ 'minio.service' if __minio_is_server else 'nginx.service' }}"
     peers: "{{ __minio_nodes if __minio_is_server and __minio_nodes | length > 1 else [] }}"
     vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
+    acme: >-
+      {{ {'names': minio_lb_acme_names, 'port': minio_lb_port | int, 'directory': __minio_lb_acme_dir}
+      if __minio_is_balancer and minio_lb_acme_names else omit }}
   register: __minio_verify_probe
   # Continue if a host is unreachable. The table of results at the end lists it.
   ignore_unreachable: true
   any_errors_fatal: false
-  when: not ansible_check_mode
+  when:
+    - not ansible_check_mode
+    - inventory_hostname in __minio_report_probed
 
 - name: verify | Wait for pending repairs
   ansible.builtin.import_tasks: redundancy.yml
@@ -20,6 +25,26 @@
     __minio_report_drives: "{{ minio_server_drives | default([]) | map(attribute='path') | list }}"
     __minio_report_account: "{{ __minio_administrator }}"
   when: not ansible_check_mode
+
+# Each monitor queries its own Prometheus, which may listen only on loopback.
+- name: verify | Check the scrape targets of Prometheus
+  oracle1.minio.endpoint_info:
+    url: >-
+      {{ hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address | default(''),
+      minio_prometheus_port, minio_prometheus_external_url | default('')) }}
+    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    prometheus:
+      user: "{{ minio_prometheus_web_user }}"
+      password: "{{ minio_prometheus_web_password }}"
+      hosts: "{{ ansible_play_hosts_all | select('in', __minio_hosts) | list }}"
+      # Two scrapes of the slowest job. While a node is down, the verification fails anyway.
+      wait_timeout: "{{ 150 if __minio_report_all_serve else 0 }}"
+  register: __minio_verify_targets
+  ignore_unreachable: true
+  any_errors_fatal: false
+  when:
+    - not ansible_check_mode
+    - __minio_is_monitor
 
 - name: verify | Check the cluster, and write and read an object through the load balancer
   oracle1.minio.verify:
@@ -32,8 +57,11 @@
     certificate_days: "{{ minio_verify_certificate_days }}"
     parity: "{{ __minio_topology.parity if __minio_topology.drives > 1 else omit }}"
     drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].minio_lb_drained | default([]) }}"
-    probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars)
+    probes: "{{ dict(__minio_report_probed | zip(__minio_report_probed | map('extract', hostvars)
       | map(attribute='__minio_verify_probe', default={}))) }}"
+    monitors: "{{ dict(__minio_report_monitors | zip(__minio_report_monitors | map('extract', hostvars)
+      | map(attribute='__minio_verify_targets', default={}))) }}"
+    warn_only: "{{ __minio_report_warn_only }}"
     redundancy: "{{ dict(__minio_report_nodes | zip(__minio_report_nodes | map('extract', hostvars)
       | map(attribute='__minio_report_redundancy', default={}))) }}"
     report: "{{ minio_verify_report | expanduser | realpath if minio_verify_report else omit }}"

@@ -6,6 +6,15 @@ __minio_report_probe_url: >-
 __minio_report_nodes: "{{ ansible_play_hosts_all | select('in', groups['minio_server']) | list }}"
 __minio_report_all_serve: >-
   {{ not __minio_down and __minio_report_nodes | map('extract', hostvars) | map(attribute='__minio_verify_probe.ok', default=false) is all }}
+__minio_report_monitors: "{{ ansible_play_hosts_all | select('in', __minio_monitors) | list }}"
+# The hosts with a health check URL: all but those that only monitor.
+__minio_report_probed: "{{ ansible_play_hosts_all | reject('in', __minio_monitors | difference(__minio_servers + __minio_balancers)) | list }}"
+# A run that changes the cluster, such as restart.yml, only warns of a part that it has not set up. Each part is known by a result that its role registers.
+__minio_report_warn_only: >-
+  {% set hosts = ansible_play_hosts_all | map('extract', hostvars) -%}
+  {{ [] if __minio_run is not defined or not __minio_changing_tags
+  else ([] if hosts | selectattr('__minio_prometheus_kept', 'defined') else ['monitoring'])
+  + ([] if hosts | selectattr('__minio_lb_public', 'defined') else ['public names']) }}
 # The first monitor, unless only another one has answered.
 __minio_report_monitor: >-
   {{ (__minio_monitors | map('extract', hostvars) | selectattr('__minio_report_probe.ok', 'defined') | map(attribute='inventory_hostname')

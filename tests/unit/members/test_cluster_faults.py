@@ -2,15 +2,26 @@
 
 from __future__ import annotations
 
+import json
+import subprocess
+import sys
+
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import system as host
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
+from ansible_collections.oracle1.minio.plugins.module_utils._node import targets
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
+    protection,
+    verify,
+    verify_services,
+)
+from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import system
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.model import (
     Cluster,
     Findings,
 )
+from tests.support import ROOT
 
 NODES = {"minio1": "192.0.2.11", "minio2": "192.0.2.12"}
 
@@ -84,6 +95,50 @@ def test_verify_playbook_fails_only_the_check_that_matches_the_cluster_fault(cha
     checks = verify.check_protection(verify.Expected(list(NODES), 2, 2, "", 0), info, probes, 1, [])
     (failed,) = [check for check in checks if not check["ok"]]
     assert failed["name"] == name and words in failed["detail"]
+
+
+@pytest.mark.parametrize(
+    ("vip", "interface", "words"),
+    [
+        ("198.51.100.10", "apps", ""),
+        ("198.51.100.10", "nodes", "on nodes, but its subnet is on apps"),
+        ("2001:db8:2::10", "apps", ""),
+        ("2001:db8:2::10", "nodes", "on nodes, but its subnet is on apps"),
+        ("203.0.113.10", "nodes", ""),
+        ("2001:db8:3::10", "nodes", ""),
+    ],
+)
+def test_vip_must_be_on_the_interface_of_its_subnet_unless_it_is_routed(vip, interface, words):
+    setup = f"""
+        ip link add nodes type veth peer name apps
+        ip address add 192.0.2.11/24 dev nodes; ip address add 2001:db8:1::11/64 dev nodes
+        ip address add 198.51.100.11/24 dev apps; ip address add 2001:db8:2::11/64 dev apps
+        ip address add {vip} dev {interface}; exec "$@"
+    """
+    read = f"import json; from {host.__package__} import vip; print(json.dumps(vip.interfaces('{vip}')))"
+    alone = ["unshare", "--user", "--map-root-user", "--net", "sh", "-ec", setup, "sh"]
+    found = subprocess.check_output([*alone, sys.executable, "-c", read], cwd=ROOT / "collections")
+    problems = protection.vip({"lb1": {"vip_rivals": [], "vip_interfaces": json.loads(found)}})
+    assert [words in one and "site.yml" in one for one in problems] == [True] * bool(words)
+
+
+def test_run_with_only_a_load_balancer_expects_no_write_quorum():
+    expected = verify.Expected(list(NODES), 2, 2, "", 0)
+    assert all(check["ok"] for check in verify.check_probes(expected, {"lb1": {"ok": True}}))
+    assert not verify.check_probes(expected, {"minio1": {"ok": True}})[1]["ok"]
+
+
+def test_unreachable_monitor_fails_unless_its_check_only_warns():
+    checks = [*verify_services.check_targets({"mon1": {}}), verify.check("drives", ["lost"], "")]
+    assert verify_services.tolerate(checks, []) == checks and not checks[0]["ok"]
+    assert verify_services.tolerate(checks, ["monitoring"]) == [
+        {"name": "monitoring", "ok": True, "detail": "WARNING: mon1: not reached"},
+        checks[1],
+    ]
+
+
+def test_verify_playbook_requires_all_scrape_jobs_of_the_role():
+    assert targets.JOBS == prometheus.JOBS
 
 
 def test_verify_playbook_does_not_report_a_wrong_release_for_an_offline_node():
