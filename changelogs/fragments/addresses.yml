@@ -20,4 +20,5 @@ bugfixes:
   - >-
     minio_preflight - checks ``minio_admin_networks`` against the controller's source address towards the endpoint. The load
     balancer's 403 names that variable and the client's address.
-  - host - a failed validation shows the command's standard output, too.
+  - A failed validation shows the command's standard output, too. If nginx, keepalived or the watchdog fails after a restart, the run shows its log.
+  - The port test no longer blames a firewall for a node exporter that does not know a new monitor yet.

@@ -17,8 +17,9 @@ def services(inputs: Data) -> dict[str, Any]:
     """List the services that a host runs, and the ports that its firewall opens or restricts.
 
     `inputs`: is_server, is_balancer, is_monitor, the groups servers, balancers and monitors,
-    watchdog, vpn, vip, open_ports (TCP), and ports (api, console, vote, exporter, lb, lb_console,
-    lb_status, prometheus, alertmanager, gossip, grafana, vpn).
+    exporting (the hosts that have our node exporter), watchdog, vpn, vip, open_ports (TCP), and
+    ports (api, console, vote, exporter, lb, lb_console, lb_status, prometheus, alertmanager,
+    gossip, grafana, vpn).
 
     programs: services that the operator may have installed already (module `host_programs`).
     node_ports, admin_ports: TCP ports that the firewall restricts. The public S3 port is in
@@ -72,13 +73,15 @@ def services(inputs: Data) -> dict[str, Any]:
 def _connects(inputs: Data) -> list[dict[str, Any]]:
     server, balancer, monitor = inputs["is_server"], inputs["is_balancer"], inputs["is_monitor"]
     servers, balancers, monitors = inputs["servers"], inputs["balancers"], inputs["monitors"]
+    everybody = {*servers, *balancers, *monitors}
     # Each row: whether this host connects, to which hosts, the port's name, and its service.
     rows = (
         (True, servers, "api", "MinIO"),
         ((server or balancer) and inputs["watchdog"], servers, "vote", "watchdog"),
         (balancer, servers, "console", "console"),
         (server or monitor, balancers, "lb", "load balancer"),
-        (monitor, sorted({*servers, *balancers, *monitors}), "exporter", "node exporter"),
+        # An installed exporter drops a new monitor until this run has updated its allow list.
+        (monitor, sorted(everybody - {*inputs.get("exporting", ())}), "exporter", "node exporter"),
         (server, monitors, "prometheus", "Prometheus"),
         (monitor, monitors, "alertmanager", "Alertmanager"),
         (monitor and len(monitors) > 1, monitors, "gossip", "Alertmanager's gossip"),

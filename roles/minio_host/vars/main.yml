@@ -9,6 +9,9 @@ __minio_host_inputs:
   balancers: "{{ __minio_balancers }}"
   monitors: "{{ __minio_monitors }}"
   has_exporters: "{{ __minio_has_exporters }}"
+  exporting: >-
+    {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_member.member.parts', 'defined')
+    | selectattr('__minio_member.member.parts', 'contains', 'exporter') | map(attribute='inventory_hostname') }}
   watchdog: "{{ minio_watchdog_enabled | default(true) | bool }}"
   vpn: "{{ minio_vpn | bool }}"
   vip: "{{ minio_lb_address }}"

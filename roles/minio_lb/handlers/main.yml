@@ -6,7 +6,10 @@
     argv: [systemctl, restart, "{{ __minio_lb_socket_unit }}"]
   listen: minio_lb reload
   when: __minio_lb_socket_unit in __minio_lb_stale | map(attribute='unit')
+  register: __minio_lb_reopened
   changed_when: true
+  # If nginx does not start, the check below fails with its log.
+  failed_when: __minio_lb_reopened.rc not in [0, 1]
 
 - name: Restart nginx
   ansible.builtin.systemd_service:
@@ -16,6 +19,16 @@
   when:
     - "{'unit': 'nginx.service', 'state': 'restarted'} in __minio_lb_stale"
     - __minio_lb_socket_unit not in __minio_lb_stale | map(attribute='unit')
+  register: __minio_lb_restarted
+  failed_when:
+    - __minio_lb_restarted is failed
+    - __minio_lb_restarted.msg is not match('Unable to restart')
+
+- name: Check that nginx keeps running
+  oracle1.minio.host:
+    units: [{name: nginx.service}]
+  listen: minio_lb reload
+  when: __minio_lb_reopened is changed or __minio_lb_restarted is not skipped
 
 - name: Reload nginx
   ansible.builtin.systemd_service:
@@ -58,4 +71,12 @@
   # Ignore a failure in check mode: on a new host, keepalived's systemd unit does not exist yet.
   failed_when:
     - __minio_lb_address_reloaded is failed
+    - not ansible_check_mode
+
+- name: Check that keepalived and its helper keep running
+  oracle1.minio.host:
+    units: "{{ __minio_lb_address_units }}"
+  listen: minio_lb reload
+  when:
+    - __minio_lb_stale | map(attribute='unit') | intersect([__minio_lb_address_unit, __minio_lb_clients_unit]) | length > 0
     - not ansible_check_mode

@@ -76,6 +76,12 @@ def test_host_tests_the_ports_that_its_services_use(change, required, optional):
     assert [one["port"] for one in connects if not one["required"]] == optional
 
 
+def test_installed_exporters_are_left_to_the_verification():
+    monitor = {**NODE, "is_monitor": True, "monitors": ["mon1"], "exporting": NODE["servers"]}
+    connects = host_plan.services({**monitor, "balancers": []})["connects"]
+    assert [one["hosts"] for one in connects if one["port"] == 9100] == [["mon1"]]
+
+
 def test_firewall_opens_udp_ports_only_for_the_vpn_and_the_vip():
     found = host_plan.services({**NODE, "is_balancer": True, "vpn": True})
     assert found["ufw_ports"] == ["51820/udp", "9001/tcp", "9145/udp"]

@@ -118,6 +118,9 @@ def found(*hosts, groups=("minio_server", "minio_lb"), **options):
                 "interfaces": ["eth0"],
             },
         }
+    if "floating" in options:
+        # As if each name resolved to its host.
+        options["ips"] = {name: [one[0].split("/")[0]] for name, one in zip(hostvars, hosts)}
     return addresses.check_facts(dict.fromkeys(groups, list(hostvars)), hostvars, **options)
 
 
