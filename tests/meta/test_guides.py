@@ -30,8 +30,11 @@ GUIDES = [
     for path in repository.under("README.md", "CONTRIBUTING.md", "docs/")
     if path.endswith(".md") and path.count("/") < 2
 ]
-# The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris.
-INVENTORIES = ("inventories/prod", "inventories/backup", "inventories/adopted", "inventories/paris")
+# The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris and inventory.
+INVENTORIES = (
+    "inventory",
+    *(f"inventories/{name}" for name in ("prod", "backup", "adopted", "paris")),
+)
 # Valid variables that no argument spec declares. minio_destroy_confirm is an input of destroy.yml,
 # and move.yml passes minio_move_step to the user's own tasks.
 FURTHER = {"minio_destroy_confirm", "minio_move_step"}
