@@ -18,13 +18,14 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import p
 from tests.support.collection.modules import execute
 from tests.support.network import free_port, reserve_port, self_signed
 from tests.support.packages import program
+from tests.support.waiting import eventually
 
 PASSWORD = "the password of Prometheus"
 
 
 @pytest.fixture(scope="module")
-def ask(tmp_path_factory):
-    """Start Prometheus, and yield a function that returns the check. The first call finds it still starting."""
+def starting(tmp_path_factory):
+    """Start Prometheus, and yield a function that returns the check."""
     folder = self_signed(tmp_path_factory.mktemp("prometheus"))
     own = f"127.0.0.1:{free_port()}"
     closed = reserve_port("127.0.0.1")
@@ -74,8 +75,16 @@ def ask(tmp_path_factory):
         yield check
 
 
-def test_check_waits_for_a_prometheus_that_has_just_started(ask):
-    check = ask("minio1")
+@pytest.fixture(scope="module")
+def ask(starting):
+    """The same function, once Prometheus has scraped its targets."""
+    wait_for = "job node on minio2 (", "job own on minio1 ("
+    assert eventually(lambda: all(one in starting("minio1")["detail"] for one in wait_for))
+    return starting
+
+
+def test_check_waits_for_a_prometheus_that_has_just_started(starting):
+    check = starting("minio1")
     assert check["ok"] and "of 5 targets up on mon1" in check["detail"], check
     assert "job node on minio1" not in check["detail"]
 
