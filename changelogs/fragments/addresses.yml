@@ -22,3 +22,5 @@ bugfixes:
     balancer's 403 names that variable and the client's address.
   - A failed validation shows the command's standard output, too. If nginx, keepalived or the watchdog fails after a restart, the run shows its log.
   - The port test no longer blames a firewall for a node exporter that does not know a new monitor yet.
+  - minio_lb - nginx starts while the DNS record of a node is missing, and ``site.yml`` continues without a host whose record is gone.
+  - minio_preflight - rejects a ``--limit`` that adds a load balancer or changes the VIP on only some hosts. Several hosts then held the VIP.

@@ -155,7 +155,7 @@ vip_interfaces:
   description:
     - C(holding) lists the interfaces that have O(vip), and C(subnet) those with another address
       whose subnet contains it.
-  returned: when this host holds O(vip)
+  returned: with O(vip)
   type: dict
   version_added: 1.5.0
 acme:
@@ -260,6 +260,7 @@ def network_state(peers: list[str], vip: str) -> dict[str, Any]:
     rivals = free_address.rivals(vip, 0.3) if vip else None
     if rivals is not None:
         found["vip_rivals"] = rivals
+    if vip:
         found["vip_interfaces"] = free_address.interfaces(vip)
     settings = lb_drain.read(lb_drain.SETTINGS)
     if settings:

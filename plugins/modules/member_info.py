@@ -54,6 +54,10 @@ member:
           V(exporter) and V(server).
       type: list
       elements: str
+    vip:
+      description: The VIP that the host's keepalived is configured with, or an empty string.
+      type: str
+      version_added: 1.5.0
 """
 
 from ansible.module_utils.basic import AnsibleModule

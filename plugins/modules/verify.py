@@ -137,7 +137,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.connection impo
     arguments,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import remotes
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import protection, remotes
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
     Expected,
     check_accounts,
@@ -212,7 +212,8 @@ def main() -> None:
         checks += remotes.checks(client, info)
         checks.append(round_trip(client, params["bucket"]))
     except Problem as error:
-        checks.append({"name": "admin API", "ok": False, "detail": str(error)})
+        detail = "; ".join([*protection.no_holder(params["probes"]), str(error)])
+        checks.append({"name": "admin API", "ok": False, "detail": detail})
     checks = tolerate(checks, params["warn_only"])
     if params["report"]:
         with open(params["report"], "w", encoding="utf-8") as report:

@@ -144,6 +144,7 @@ def check_nodes_and_nginx(files: Files) -> None:
     text = files(balancer, "/etc/nginx/nginx.conf")
     upstreams = re.findall(r"server \[?([^]\s]+)\]?:9001", text)[:3]
     for node, upstream in zip(nodes, upstreams, strict=True):
+        assert addresses.is_ip(upstream), "nginx cannot start while DNS lacks a name"
         for source, _target in files.connections(balancer, upstream) if node != balancer else []:
             assert files.accepts(node, 9001, source), f"{node} rejects nginx at {source}"
     for host in nodes if site.vip else []:
@@ -261,7 +262,7 @@ def test_files_stay_the_same_while_other_hosts_are_down_or_outside_the_limit(nam
     whole = Files(site)
     record = whole.value(host, "minio_host", "__minio_host_record")
     alone = Files(site, playing=[host], record=record)
-    for path in (FIREWALL, KEEPALIVED, DROP_IN.format("alertmanager")):
+    for path in (FIREWALL, KEEPALIVED, "/etc/nginx/nginx.conf", DROP_IN.format("alertmanager")):
         assert alone(host, path) == whole(host, path)
     expression = "[__minio_admin_addresses, __minio_host_record]"
     assert alone.value(host, "minio_host", expression) == whole.value(

@@ -566,7 +566,7 @@ def page(prometheus: str, measured: Server, tmp_path_factory: pytest.TempPathFac
         "report", {**given, "path": str(unmeasured), "prometheus_url": "http://127.0.0.1:1"}, False
     )["changed"]
     assert (
-        "http://127.0.0.1:1 does not answer as Prometheus does" in unmeasured.read_text()
+        "the controller cannot connect to http://127.0.0.1:1" in unmeasured.read_text()
         and "No alert fires" not in unmeasured.read_text()
     )
     return path

@@ -191,6 +191,14 @@ def test_run_on_one_host_changes_nothing(run):
 
 
 @pytest.mark.nightly
+def test_another_vip_on_one_load_balancer_is_rejected(run):
+    other = VIP.rpartition(".")[0] + ".133"
+    refused = run("site", "--limit", f"minio3{NODES}", "-e", f"minio_lb_address={other}")
+    assert refused.status and refused.changed() == []
+    assert f"changes from {VIP} to {other}" in refused.text, refused.text[-3000:]
+
+
+@pytest.mark.nightly
 def test_alertmanagers_are_joined_and_every_node_may_use_the_admin_api():
     for host in ("minio2", "minio3"):
         url = f"https://{LAB[host]['ansible_host']}:9093/api/v2/status"

@@ -30,6 +30,7 @@ PROPERTIES = (
 ENABLED = {"enabled", "enabled-runtime", "static", "alias", "indirect", "generated"}
 # Values of UnitFileState that `systemctl disable` can change.
 DISABLED_BY_COMMAND = {"enabled", "enabled-runtime"}
+_ERROR = re.compile(r"(?=\S).*\b(error|fatal|emerg|panic)\b", re.IGNORECASE)
 RUNNING = {"active", "activating", "reloading", "refreshing"}
 ENDED = {"inactive", "failed"}
 # Seconds that a newly started service must keep running before its start counts as successful:
@@ -123,8 +124,15 @@ def settle(run: Run, names: Sequence[str]) -> tuple[list[dict[str, str]], list[s
 
 
 def log(run: Run, name: str) -> str:
-    """Return the last lines of the unit's journal."""
-    return run(["journalctl", "--no-pager", "--output=cat", "--lines=12", f"--unit={name}"]).strip()
+    """Return the last lines of the unit's journal, after the last errors above them.
+
+    A program that rejects a flag prints the error first, and then pages of indented usage.
+    """
+    lines = run(["journalctl", "--no-pager", "--output=cat", "--lines=500", f"--unit={name}"])
+    head, tail = lines.strip().splitlines()[:-12], lines.strip().splitlines()[-12:]
+    errors = [line for line in reversed(head) if _ERROR.match(line) and line not in tail]
+    shown = list(dict.fromkeys(errors))[:3][::-1]
+    return "\n".join([*shown, *["..."] * bool(shown), *tail])
 
 
 def stale(units: Iterable[Mapping[str, Any]], found: Iterable[State]) -> list[dict[str, str]]:

@@ -17,6 +17,7 @@ from . import ownership, system
 from .running_servers import expand
 
 RECORD = "/etc/oracle1-minio-members.json"
+KEEPALIVED = "/etc/keepalived/minio_lb.conf"
 UNITS = ownership.UNITS
 _HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
 
@@ -33,6 +34,7 @@ def found() -> dict[str, Any]:
         "nodes": nodes(pools) if ours else [],
         "installed": ours and bool(pools),
         "parts": parts(),
+        "vip": vip(system.read_text(KEEPALIVED)),
     }
 
 
@@ -47,6 +49,12 @@ def nodes(pools: list[list[str]]) -> list[str]:
     """Return the host names in MinIO's volume arguments (MINIO_VOLUMES), in order."""
     matches = (_HOST.match(drive) for pool in pools for item in pool for drive in expand(item))
     return list(dict.fromkeys(match[1] for match in matches if match))
+
+
+def vip(keepalived: str) -> str:
+    """Return the VIP in keepalived's configuration, or ""."""
+    match = re.search(r"virtual_ipaddress {\s*([^\s/]+)", keepalived)
+    return match[1] if match else ""
 
 
 def parts() -> list[str]:

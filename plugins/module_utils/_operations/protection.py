@@ -49,6 +49,17 @@ def parity(info: Mapping[str, Any], planned: int) -> list[str]:
     ]
 
 
+def no_holder(probes: Mapping[str, Mapping[str, Any] | None]) -> list[str]:
+    """The likely cause if the API does not respond. A host outside --limit may hold the VIP."""
+    seen = {name: probe for name, probe in probes.items() if probe and "vip_interfaces" in probe}
+    if not seen or any("vip_rivals" in probe for probe in seen.values()):
+        return []
+    return [
+        f"none of {', '.join(seen)} holds the VIP; run site.yml, which starts keepalived, or read "
+        "`journalctl -u minio-lb-address` there"
+    ]
+
+
 def vip(probes: Probes) -> list[str]:
     holders = {name: probe["vip_rivals"] for name, probe in probes.items() if "vip_rivals" in probe}
     if len(holders) > 1:

@@ -61,6 +61,13 @@ class Prometheus:
                     f"{self.url} returned {answer.status}: {_error_text(answer.data)}"
                 )
             return json.loads(answer.data)["data"]
+        except urllib3.exceptions.ConnectTimeoutError as error:
+            raise PrometheusError(
+                f"the controller cannot connect to {self.url} ({error}); set minio_address of the "
+                "monitor to an address that the controller can reach, or set "
+                "minio_api_proxy_command. If the address is right, run site.yml, which starts "
+                "Prometheus"
+            ) from error
         except (urllib3.exceptions.HTTPError, ValueError, KeyError) as error:
             raise PrometheusError(
                 f"{self.url} does not answer as Prometheus does: {error}"

@@ -9,13 +9,14 @@ from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
 from . import interfaces
-from .addresses import bracketed, host_addresses, peer_address, same_ip, without_vpn
+from .addresses import bracketed, host_addresses, peer_address, peer_ip, same_ip, without_vpn
 
 
 def layout(
     servers: Sequence[str],
     hostvars: Mapping[str, Mapping[str, Any]],
     drained: Sequence[str] = (),
+    ips: Mapping[str, Sequence[str]] | None = None,
 ) -> dict[str, Any]:
     """Plan nginx's upstream groups: one for each set of nodes that might be drained.
 
@@ -25,12 +26,18 @@ def layout(
 
     `servers`: the nodes, in the order of MinIO's volume arguments.
     `drained`: an additional set of nodes that needs a group.
+    `ips`: the result of `host_addresses`. With a name, nginx cannot start while DNS lacks it.
     """
     sets = groups(servers)
     if drained and set(drained) not in [set(group) for group in sets]:
         sets.append([name for name in servers if name in drained])
     return {
-        "addresses": {name: bracketed(peer_address(hostvars[name])) for name in servers},
+        "addresses": {
+            name: bracketed(
+                peer_ip(hostvars[name], (ips or {}).get(name, [])) or peer_address(hostvars[name])
+            )
+            for name in servers
+        },
         "groups": [
             {"suffix": "".join(f"-{servers.index(name) + 1}" for name in group), "drained": group}
             for group in [[], *sets]

@@ -63,6 +63,7 @@ def check_facts(
     floating: str = "",
     names_are_written: bool = False,
     ips: Mapping[str, Sequence[str]] | None = None,
+    excluded: Sequence[Values] = (),
 ) -> dict[str, list[str]]:
     """Check the VIP and the node addresses against the hosts' network facts.
 
@@ -71,6 +72,7 @@ def check_facts(
     `names_are_written`: whether the role writes the default IPv4 address of each node to
     /etc/hosts. It does so for nodes that have no IP address in the inventory.
     `ips`: the result of `host_addresses`.
+    `excluded`: the results of member_info for the hosts outside --limit, as in `survey`.
     """
     nodes = list(groups.get("minio_server") or [])
     balancers = sorted(groups.get("minio_lb") or []) if floating else []
@@ -86,10 +88,11 @@ def check_facts(
         elif not _ip(peer_address(hostvars[host], True)):
             places.setdefault(ips[host][0], []).append(host)
     problems += [_shared(place, hosts) for place, hosts in places.items() if len(hosts) > 1]
-    outside, beside = [], []
+    outside, beside, reserved = [], [], {}
     for host in balancers:
         links = interfaces.links(_facts(hostvars, host))
         near = [link.ip for link in interfaces.towards(links, floating)]
+        reserved |= _reserved(floating, links)
         beside += near[:1]
         if same_ip(floating, near):
             problems.append(_taken(floating, [host]))
@@ -97,16 +100,57 @@ def check_facts(
             outside.append(host)
     for host in [] if problems else balancers:
         problems += _check_vrrp(host, balancers, hostvars, ips, floating)
-    return {
-        "problems": problems,
-        "beside_vip": beside,
-        "warnings": [
+    problems += _check_limit(floating, balancers, excluded)
+    warnings = (
+        [
             f"{FLOATING} {floating} (the VIP) is outside the subnets of {join(outside)}; clients "
             "can reach the VIP on those hosts only if their router has a route to it"
         ]
         if outside
-        else [],
+        else []
+    )
+    for kind, network in reserved.items():
+        # Linux can use a subnet's first address, but some clients and routers cannot.
+        (problems if kind == "broadcast" else warnings).append(
+            f"{FLOATING} {floating} is the {kind} address of {network}; choose a free host "
+            "address in that network"
+        )
+    return {"problems": problems, "beside_vip": beside, "warnings": warnings}
+
+
+def _reserved(vip: str, links: list[interfaces.Link]) -> dict[str, str]:
+    """Return {"network" or "broadcast": subnet} if the VIP is such an address of its subnet."""
+    networks = [link.address.network for link in interfaces.towards(links, vip)]
+    return {
+        kind: str(network)
+        for network in networks
+        if network.version == 4 and network.num_addresses > 2
+        for kind, address in (("network", network[0]), ("broadcast", network[-1]))
+        if address == _ip(vip)
     }
+
+
+def _check_limit(vip: str, balancers: Sequence[str], excluded: Sequence[Values]) -> list[str]:
+    """Reject a --limit after which the load balancers would disagree on the VIP or their peers."""
+    members = {one["__minio_outsider"]: one.get("member") or {} for one in excluded}
+    playing = [name for name in balancers if name not in members]
+    for name in balancers if playing else []:
+        member = members.get(name, {})
+        if not member.get("vip"):
+            continue
+        fix = f"but --limit excludes {name}; run site.yml on all hosts"
+        if _ip(member["vip"]) != _ip(vip):
+            return [
+                f"{FLOATING} changes from {member['vip']} to {vip} on every load balancer, {fix}"
+            ]
+        known = member["record"].get("members") or {}
+        new = [one for one in playing if "load_balancer" not in known.get(one, {}).get("parts", [])]
+        if known and new:
+            return [
+                f"every load balancer must accept VRRP from {join(new)}, or several would hold "
+                f"the VIP, {fix}"
+            ]
+    return []
 
 
 def _check_vrrp(

@@ -52,6 +52,8 @@ RUN_OPTIONS: dict[str, Any] = {
     "allow_downgrade": False,
     "renamed": {},
     "vpn": False,
+    # The DNS names of the hosts that are down.
+    "down_names": [],
     # The result of the module controller_info, and the default endpoints' addresses.
     "controller": {},
     "entries": [],

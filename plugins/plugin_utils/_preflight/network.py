@@ -66,7 +66,9 @@ def check_name_resolution(cluster: Cluster, found: Findings) -> None:
             if other not in cluster.groups["minio_server"]:
                 continue
             if peer["error"]:
-                if not cluster.options["manage_hosts_file"]:
+                if other in cluster.options["down_names"]:
+                    found.warnings.append(_gone(name, other))
+                elif not cluster.options["manage_hosts_file"]:
                     found.problems.append(
                         f"{name} cannot resolve {other} ({peer['error']}); add it to DNS, or set "
                         "minio_server_manage_hosts_file: true"
@@ -112,6 +114,9 @@ def check_peer_names(cluster: Cluster, found: Findings) -> None:
                 continue
             # With the VPN, no service connects to a name.
             if cluster.options["vpn"] and other in cluster.hosts:
+                continue
+            if other in cluster.options["down_names"]:
+                found.warnings.append(_gone(name, other))
                 continue
             is_needed = other in nodes or name in monitors or cluster.options["firewall"] != "none"
             (found.problems if is_needed else found.warnings).append(
@@ -201,6 +206,11 @@ def check_vip(cluster: Cluster, found: Findings) -> None:
             f"minio_lb_address {vip} is in use by another machine ({join(sorted(holders))}); "
             "choose a free address in the load balancers' network"
         )
+
+
+def _gone(name: str, other: str) -> str:
+    """A cloud removes the DNS record of a stopped host. Runs go on with its recorded address."""
+    return f"{name} cannot resolve {other}, which is down; restore its DNS record before it returns"
 
 
 def _bad_resolution(cluster: Cluster, found: Findings, text: str) -> None:

@@ -56,7 +56,7 @@ __minio_lb_keepalive_timeout: 5
 __minio_lb_socket_keepalive: true
 
 __minio_lb_layout: >-
-  {{ __minio_nodes | oracle1.minio.lb_layout(hostvars, minio_lb_drained) }}
+  {{ __minio_nodes | oracle1.minio.lb_layout(hostvars, minio_lb_drained, __minio_addresses) }}
 # The exploit-blocking rules from files/rules.yml that the nodes' current release or their target release needs.
 __minio_lb_rules: >-
   {{ lookup('ansible.builtin.file', role_path ~ '/files/rules.yml') | from_yaml

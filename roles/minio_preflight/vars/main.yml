@@ -59,7 +59,9 @@ __minio_preflight_ca_problems: >-
   phase=__minio_tls_phase | default('keep')).problems if minio_tls_source == 'private_ca' else [] }}
 
 # Results of the checks of the VIP and of the hosts' addresses.
-__minio_preflight_addresses: "{{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written, __minio_addresses) }}"
+__minio_preflight_addresses: >-
+  {{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written, __minio_addresses,
+  __minio_preflight_outside.results | default([])) }}
 
 # The node addresses and ports that every host must reach.
 __minio_preflight_peers: >-
@@ -88,6 +90,7 @@ __minio_preflight_options:
   shared_address: "{{ __minio_preflight_address }}"
   renamed: "{{ __minio_run.renamed }}"
   vpn: "{{ minio_vpn | bool }}"
+  down_names: "{{ (__minio_down | oracle1.minio.host_facts_query(hostvars, {}, __minio_down)).peers }}"
   controller: "{{ __minio_preflight_controller.controller }}"
   entries: "{{ __minio_entries }}"
   # Whether the controller must be able to use the API: for site.yml, and for preflight.yml on its own.

@@ -436,7 +436,8 @@ def test_host_module_reports_that_a_service_needs_a_restart_but_does_not_restart
 
 def test_crash_looping_service_fails_the_task_with_its_last_log_lines(systemd, tmp_path):
     (tmp_path / "bin/journalctl").write_text(
-        '#!/bin/sh\necho "the log of $*"; echo "open /key: permission denied"\n'
+        '#!/bin/sh\n[ "$4" = --unit=a.service ] || exit; echo "Error: bad flag"\n'
+        'for n in $(seq 200); do echo "  --flag$n  on error"; done; echo "open /key: permission denied"\n'
     )
     (tmp_path / "bin/journalctl").chmod(0o755)
     dying = (
@@ -451,7 +452,7 @@ def test_crash_looping_service_fails_the_task_with_its_last_log_lines(systemd, t
         and found["msg"].startswith("systemd unit a.service does not stay running")
         and "permission denied" in found["msg"]
     )
-    assert "--unit=a.service" in found["msg"]
+    assert "Error: bad flag\n...\n  --flag190 " in found["msg"]
 
 
 def test_host_module_fails_with_the_error_message_of_systemctl(tmp_path, monkeypatch):

@@ -122,6 +122,14 @@ def test_vip_must_be_on_the_interface_of_its_subnet_unless_it_is_routed(vip, int
     assert [words in one and "site.yml" in one for one in problems] == [True] * bool(words)
 
 
+def test_unreachable_api_is_explained_if_no_load_balancer_holds_the_vip():
+    idle = {"vip_interfaces": {"holding": [], "subnet": ["eth0"]}}
+    (reason,) = protection.no_holder({"lb1": idle, "lb2": idle, "lb3": None, "minio1": {}})
+    assert reason.startswith("none of lb1, lb2 holds the VIP")
+    assert protection.no_holder({"lb1": idle, "lb2": idle | {"vip_rivals": []}}) == []
+    assert protection.no_holder({"minio1": {"ok": True}}) == []
+
+
 def test_run_with_only_a_load_balancer_expects_no_write_quorum():
     expected = verify.Expected(list(NODES), 2, 2, "", 0)
     assert all(check["ok"] for check in verify.check_probes(expected, {"lb1": {"ok": True}}))

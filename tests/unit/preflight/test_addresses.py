@@ -9,6 +9,7 @@ import re
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import membership
 from ansible_collections.oracle1.minio.plugins.plugin_utils._network import addresses as network
 from ansible_collections.oracle1.minio.plugins.plugin_utils._network import interfaces
 from ansible_collections.oracle1.minio.plugins.plugin_utils._network.addresses import entry_address
@@ -243,3 +244,36 @@ def test_interfaces_include_labelled_addresses_and_the_smallest_subnet_wins():
         for ip in ("10.1.1.10", "10.9.9.9", "127.0.0.2", "2001:db8::1")
     }
     assert list(devices.values()) == [["eth0"], ["br-lan"], [], []]
+
+
+@pytest.mark.parametrize(
+    ("vip", "kind", "words"),
+    [("192.0.2.255", "problems", "broadcast"), ("192.0.2.0", "warnings", "network")],
+)
+def test_vip_that_is_no_host_address_is_reported(vip, kind, words):
+    (message,) = found(("192.0.2.11/24", {}), ("192.0.2.12/24", {}), floating=vip)[kind]
+    assert mentions(message, f"{words} address of 192.0.2.0/24", "choose a free host address")
+
+
+@pytest.mark.parametrize(
+    ("vip", "recorded", "words"),
+    [
+        ("192.0.2.10", ["minio1", "minio2"], ""),
+        ("", ["minio1"], ""),
+        ("192.0.2.10", ["minio1"], "must accept VRRP from minio2"),
+        ("192.0.2.9", ["minio1", "minio2"], "changes from 192.0.2.9 to 192.0.2.10"),
+    ],
+)
+def test_limit_is_rejected_if_the_load_balancers_would_disagree(vip, recorded, words):
+    record = {"members": {name: {"parts": ["load_balancer"]} for name in recorded}}
+    conf = f"virtual_ipaddress {{\n        {vip} dev eth1\n    }}" * bool(vip)
+    member = {"vip": membership.vip(conf), "record": record}
+    problems = found(
+        ("192.0.2.11/24", {}),
+        ("192.0.2.12/24", {}),
+        floating="192.0.2.10",
+        excluded=[{"__minio_outsider": "minio1", "member": member}],
+    )["problems"]
+    assert [mentions(one, words, "--limit excludes minio1") for one in problems] == [True] * bool(
+        words
+    )

@@ -805,3 +805,10 @@ def test_node_name_that_resolves_to_another_machine_is_rejected():
 
     (problem,) = check_hosts(stale)["problems"]
     assert "minio1 resolves minio2 to 192.0.2.99" in problem
+
+
+@pytest.mark.parametrize("asker", ["minio1", "lb1"])
+def test_host_that_is_down_may_have_lost_its_dns_record(asker):
+    gone = host(asker, peers=[{"name": "minio2", "addresses": [], "error": "unknown"}])
+    result = check_hosts(both(gone, option(down_names=["minio2"])))
+    assert result["problems"] == [] and "minio2, which is down" in result["warnings"][0]

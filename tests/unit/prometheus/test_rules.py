@@ -602,6 +602,7 @@ HARMLESS = {
     "failover seen as no holder": {
         vip("reachable", "lb1"): "1+0x19 0+0x3 1+0x57",
         vip("reachable", "lb2"): "1+0x19 0+0x3 1+0x57",
+        vip("reachable", "lb3"): "1+0x19 0+0x3 1+0x57",
     },
     "the holder's exporter is down": {
         vip("held", "lb1"): "1+0x19 stale",
@@ -618,10 +619,20 @@ HARMLESS = {
 @pytest.mark.parametrize("situation", HARMLESS)
 @pytest.mark.parametrize("name", ["MinioVipMissing", "MinioVipDuplicate"])
 def test_vip_alerts_do_not_fire_while_one_host_holds_it(name, situation, tmp_path):
-    usual = {vip("held", "lb1"): "1+0x80", vip("held", "lb2"): "0+0x80"}
-    for host in ("lb1", "lb2"):
+    check_firing(name, three_balancers() | HARMLESS[situation], False, tmp_path)
+
+
+def test_vip_is_missing_if_only_its_holder_reaches_it(tmp_path):
+    cut_off = {vip("reachable", host): "0+0x80" for host in ("lb2", "lb3")}
+    check_firing("MinioVipMissing", three_balancers() | cut_off, True, tmp_path)
+
+
+def three_balancers():
+    usual = {}
+    for host in ("lb1", "lb2", "lb3"):
         usual |= {vip("reachable", host): "1+0x80", collected(host): "0+15x80"}
-    check_firing(name, usual | HARMLESS[situation], False, tmp_path)
+        usual[vip("held", host)] = f"{int(host == 'lb1')}+0x80"
+    return usual
 
 
 @pytest.mark.parametrize("name", sorted(ALERTS))
