@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import dataclasses
+import filecmp
 import os
-import shutil
+import re
 from pathlib import Path
 from typing import Any
 
@@ -40,10 +41,6 @@ def is_released(record: dict[str, str]) -> bool:
     return "content" in record or "commit" in record
 
 
-def number(version: str) -> tuple[int, ...]:
-    return tuple(map(int, version.split(".")))
-
-
 def server(wanted: str) -> catalogue.Entry:
     """Return the build that `all` or a version selects."""
     release = patch_sets.read(CURRENT if wanted == "all" else CURRENT.with_name(wanted)).release
@@ -68,29 +65,41 @@ def _code(file: Path) -> patches.Patch | None:
     return dataclasses.replace(patches.read.__wrapped__(file), tests={}) if file.exists() else None
 
 
-def save(current: Path, new: Path) -> None:
-    """Save each patch of `current` that a frozen set lists, and that `new` changes or lacks.
+def _parts(file: Path) -> list[Path]:
+    """Return a patch file and the files that it adds, except the Go tests."""
+    added = re.findall(r"^add (.+)", patches.stored(file).read_text(encoding="utf-8"), re.MULTILINE)
+    tests = patches.read.__wrapped__(file).tests.values()
+    return [file, *(path for name in added if (path := file.parent / name) not in tests)]
 
-    The oldest set that lists the patch gets its folder, without the Go tests.
+
+def save(current: Path, new: Path) -> None:
+    """Save each file of `current` that a frozen set needs, and that `new` changes or lacks.
+
+    A changed patch moves to the oldest set that lists it. That folder gets only the files that
+    differ; `patches.stored` finds the others.
     """
-    folders = (path.parent for path in current.parent.glob("[0-9]*/series"))
-    saved: dict[Path, Path] = {}
-    for folder in sorted(folders, key=lambda folder: number(folder.name)):
-        frozen = patch_sets.read(folder)
-        for file in frozen.files:
-            if file in saved or not file.is_relative_to(current):
-                continue
-            name = file.relative_to(current)
-            if _code(file) != _code(new / name):
-                saved[file] = folder / name
-                tests = patches.read.__wrapped__(file).tests.values()
-                for part in set(filter(Path.is_file, file.parent.rglob("*"))) - set(tests):
-                    copy = folder / part.relative_to(current)
-                    copy.parent.mkdir(parents=True, exist_ok=True)
-                    shutil.copyfile(part, copy)
-        files = tuple(saved.get(file, file) for file in frozen.files)
-        if files != frozen.files:
-            write_series(folder, dataclasses.replace(frozen, files=files))
+    sets = {folder: patch_sets.read(folder) for folder in patches.frozen_sets(current.parent)}
+    moved: dict[Path, Path] = {}
+    for folder, frozen in sets.items():
+        for file in (file for file in frozen.files if file.is_relative_to(current)):
+            if file not in moved and _code(file) != _code(new / file.relative_to(current)):
+                moved[file] = folder / file.relative_to(current)
+    listed = {
+        folder: tuple(moved.get(file, file) for file in frozen.files)
+        for folder, frozen in sets.items()
+    }
+    # Newest first, so that one copy serves the older sets, too.
+    for folder in reversed(sets):
+        own = [file for file in listed[folder] if file.is_relative_to(folder)]
+        for part in [part for file in own for part in _parts(file)]:
+            source, next_form = patches.stored(part), new / part.relative_to(folder)
+            if source.is_relative_to(current) and not (
+                next_form.exists() and filecmp.cmp(source, next_form, shallow=False)
+            ):
+                write(part, source.read_text(encoding="utf-8"))
+    for folder, frozen in sets.items():
+        if listed[folder] != frozen.files:
+            write_series(folder, dataclasses.replace(frozen, files=listed[folder]))
 
 
 def require_unchanged(recorded: dict[str, dict[str, str]]) -> None:

@@ -159,7 +159,7 @@ def main() -> None:
         )
     frozen.require_unchanged(done)
     if version not in done:
-        if frozen.number(version) < frozen.number(last := list(done)[-1]):
+        if patches.number(version) < patches.number(last := list(done)[-1]):
             raise SystemExit(f"{last} is released. Raise the version in galaxy.yml above it")
         record = freeze(version)
         _record({**done, version: record})

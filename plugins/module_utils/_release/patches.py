@@ -29,6 +29,7 @@ MARK = ".oracle1."
 _HEADER = re.compile(r"([a-z0-9]+): (.+)")
 _EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?(?: #(\d+))?")
 _KEPT = re.compile(r"=(\d+)(?:-(\d+))?(?: ([+-]\d+))?")
+_SET = re.compile(r"\d+\.\d+\.\d+")
 _NO_FILE = hashlib.sha256(b"").hexdigest()
 _PLACE = re.compile(r"(?P<module>[^@]+)@(?P<version>[^/]+)/(?P<path>.+)")
 # Modules that patches may take back to an older version: the last console with the admin pages.
@@ -70,9 +71,28 @@ def _items(header: str) -> tuple[str, ...]:
     return tuple(item.strip() for item in header.split(",") if item.strip())
 
 
+def number(version: str) -> tuple[int, ...]:
+    return tuple(map(int, version.split(".")))
+
+
+def frozen_sets(folder: Path) -> list[Path]:
+    """Return the frozen sets in the folder `patches`, oldest first."""
+    found = (path.parent for path in folder.glob("*/series") if _SET.fullmatch(path.parent.name))
+    return sorted(found, key=lambda path: number(path.name))
+
+
+def stored(path: Path) -> Path:
+    """Locate a file of a frozen set, which keeps only what differs from the next newer form."""
+    own = next((folder for folder in path.parents if _SET.fullmatch(folder.name)), None)
+    if own is None or os.path.exists(path) or own not in (sets := frozen_sets(own.parent)):
+        return path
+    newer = [*sets[sets.index(own) + 1 :], own.with_name("current")]
+    return next(filter(Path.exists, (folder / path.relative_to(own) for folder in newer)), path)
+
+
 def _content(path: Path) -> str:
     try:
-        return path.read_text(encoding="utf-8")
+        return stored(path).read_text(encoding="utf-8")
     except OSError as error:
         raise ReleaseError(
             f"{path}: {error.strerror}. Correct minio_release_corrections"

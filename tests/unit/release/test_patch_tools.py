@@ -131,23 +131,23 @@ def saved(tree):
     return {str(path.relative_to(tree.current.parent)) for path in files}
 
 
-ASK = {"1.9.0/ask/ask.txt", "1.9.0/ask/ask.go"}
+EDITS, GO = {"1.9.0/ask/ask.txt"}, {"1.9.0/ask/ask.go"}
 
 
 @pytest.mark.parametrize(
     ("message", "files", "expected"),
     [
-        ("fixup! ask", {"run": GUARDED.replace("asked", "allowed")}, ASK),
-        ("fixup! ask", {"ask": "package cmd // fixed\n"}, ASK),
-        ("fixup! ask", {"more": "package cmd\n"}, ASK),
-        ("fixup! ask\n\ncloses: DATA-1", {"ask_test": "package cmd\n"}, ASK),
-        (f"later{HEADERS}", {"run": GUARDED.replace("asked", "allowed")}, ASK),
+        ("fixup! ask", {"run": GUARDED.replace("asked", "allowed")}, EDITS),
+        ("fixup! ask", {"ask": "package cmd // fixed\n"}, GO),
+        ("fixup! ask", {"more": "package cmd\n"}, EDITS),
+        ("fixup! ask\n\ncloses: DATA-1", {"ask_test": "package cmd\n"}, EDITS),
+        (f"later{HEADERS}", {"run": GUARDED.replace("asked", "allowed")}, EDITS),
         ("fixup! ask\n\njudged: Cheap.", {"more_test": "package cmd\n"}, set()),
         (f"later{HEADERS}", {"later": "package cmd\n"}, set()),
     ],
     ids=["edit", "Go file", "added file", "closes", "line taken over", "test, text", "new patch"],
 )
-def test_export_saves_only_the_released_patches_that_change(tree, message, files, expected):
+def test_export_saves_only_the_released_files_that_change(tree, message, files, expected):
     commit(tree, f"other{HEADERS}", other="package cmd\n")
     unchanged = freeze(tree, "1.9.0")
     commit(tree, message, **files)
@@ -161,7 +161,7 @@ def test_export_saves_a_released_patch_that_is_renamed_or_removed(tree):
         "-c", "user.name=test", "-c", "user.email=", "commit", "--amend", "-qm", f"new{HEADERS}"
     )
     assert "ask/ask.txt" not in exported(tree)
-    assert unchanged() and saved(tree) == ASK
+    assert unchanged() and saved(tree) == EDITS | GO
 
 
 def test_each_released_state_of_a_patch_is_saved_once(tree):
@@ -172,7 +172,19 @@ def test_each_released_state_of_a_patch_is_saved_once(tree):
         commit(tree, "fixup! ask", ask=text)
         exported(tree)
     assert all(unchanged() for unchanged in sets)
-    assert saved(tree) == ASK | {"1.11.0/ask/ask.txt", "1.11.0/ask/ask.go"}
+    assert saved(tree) == GO | {"1.11.0/ask/ask.go"}
+
+
+def test_file_that_two_saved_forms_share_is_saved_once_when_it_changes(tree):
+    sets = []
+    for version, word in (("1.9.0", "allowed"), ("1.10.0", "wanted")):
+        sets.append(freeze(tree, version))
+        commit(tree, "fixup! ask", run=GUARDED.replace("asked", word))
+    exported(tree)
+    commit(tree, "fixup! ask", ask="package second\n")
+    exported(tree)
+    assert all(unchanged() for unchanged in sets)
+    assert saved(tree) == EDITS | {"1.10.0/ask/ask.txt", "1.10.0/ask/ask.go"}
 
 
 LINES = st.lists(st.sampled_from(["", "}", "\t}", "a", "b" * 40, "\t" + "b" * 40]), max_size=8)
