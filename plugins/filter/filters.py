@@ -17,7 +17,7 @@ PLUGINS = "ansible_collections.oracle1.minio.plugins."
 # Filter name -> the Python function that implements it. The function's docstring explains the
 # filter; <name>.yml has the text for ansible-doc.
 FILTERS = {
-    "adoption": "plugin_utils._topology.adoption.adoption",
+    "adoption": "plugin_utils._adoption.inventory.adoption",
     "advisories": "plugin_utils._server.releases.advisories",
     "alertmanager": "plugin_utils._monitoring.prometheus.alertmanager",
     "awx_credential_type": "plugin_utils._controller.awx.credential_type",
@@ -56,7 +56,7 @@ FILTERS = {
     "lb_node_status": "plugin_utils._network.lb_layout.node_status",
     "lb_up_to": "plugin_utils._network.lb_layout.up_to",
     "lb_vrrp": "plugin_utils._network.lb_layout.vrrp",
-    "literal": "plugin_utils._topology.adoption.literal",
+    "literal": "plugin_utils._adoption.inventory.literal",
     "manifest": "plugin_utils._manifest.parts.merged",
     "manifest_accounts": "plugin_utils._manifest.parts.accounts",
     "manifest_problems": "plugin_utils._manifest.parts.problems",
@@ -102,7 +102,7 @@ FILTERS = {
     "silences": "plugin_utils._monitoring.silences.due",
     "site_region": "plugin_utils._manifest.client_files.site_region",
     "split_names": "plugin_utils._topology.maintenance.split_names",
-    "table": "plugin_utils._controller.tables.table",
+    "table": "plugin_utils._common.tables.table",
     "tls_names": "plugin_utils._tls.issuing.subject_alt_names",
     "tls_status": "plugin_utils._tls.issuing.certificate_status",
     "topology": "plugin_utils._topology.topology.plan",

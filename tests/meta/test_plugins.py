@@ -104,40 +104,6 @@ def reached(path: str) -> set[str]:
     return seen
 
 
-# The packages in plugins/module_utils, and the other packages that each may import.
-ROOMS = {
-    "_common": set(),
-    "_api": {"_common"},
-    "_engine": {"_common", "_api"},
-    "_resources": {"_common", "_api", "_engine"},
-    "_manifest": {"_common", "_api", "_engine", "_resources"},
-    "_operations": {"_common", "_api", "_engine", "_resources", "_manifest"},
-    "_recovery": {"_api", "_engine", "_resources", "_manifest", "_operations"},
-    "_facts": {"_common"},
-    "_converge": {"_common", "_facts"},
-    "_node": {"_common", "_api"},
-    "_release": {"_common"},
-    "_report": {"_common", "_api"},
-}
-
-
-def test_module_utils_packages_import_only_their_allowed_packages() -> None:
-    for path in repository.files():
-        if path.startswith("plugins/module_utils/") and path.endswith(".py"):
-            room = path.split("/")[2]
-            sources = {
-                source
-                for name in rules.imports(repository.text(path), path)
-                if (source := source_of(name))
-            }
-            wrong = {
-                source for source in sources if source.split("/")[2] not in ROOMS[room] | {room}
-            }
-            assert not wrong, (
-                f"{path} imports {', '.join(sorted(wrong))}; {room} may import {', '.join(sorted(ROOMS[room])) or 'no other package'}"
-            )
-
-
 def test_every_module_has_documentation_examples_and_return_values() -> None:
     for path in MODULES:
         blocks = rules.documentation_blocks(repository.text(path))

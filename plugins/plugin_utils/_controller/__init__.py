@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Support the Ansible controller: AWX definitions, data files and preloading."""
+"""Support the Ansible controller: AWX definitions and preloading."""
 
 from __future__ import annotations

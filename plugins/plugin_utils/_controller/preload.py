@@ -17,8 +17,8 @@ from typing import TypeVar
 
 from ansible.plugins.loader import lookup_loader, test_loader
 
+from .._common.tables import table
 from .._preflight import former, specs
-from .tables import table
 
 T = TypeVar("T")
 

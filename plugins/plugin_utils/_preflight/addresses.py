@@ -63,7 +63,7 @@ def check_facts(
     floating: str = "",
     names_are_written: bool = False,
     ips: Mapping[str, Sequence[str]] | None = None,
-    excluded: Sequence[Values] = (),
+    excluded: Mapping[str, Values] | None = None,
 ) -> dict[str, list[str]]:
     """Check the VIP and the node addresses against the hosts' network facts.
 
@@ -72,7 +72,7 @@ def check_facts(
     `names_are_written`: whether the role writes the default IPv4 address of each node to
     /etc/hosts. It does so for nodes that have no IP address in the inventory.
     `ips`: the result of `host_addresses`.
-    `excluded`: the results of member_info for the hosts outside --limit, as in `survey`.
+    `excluded`: `member` of member_info for each host outside --limit, or {} if it is down.
     """
     nodes = list(groups.get("minio_server") or [])
     balancers = sorted(groups.get("minio_lb") or []) if floating else []
@@ -100,7 +100,7 @@ def check_facts(
             outside.append(host)
     for host in [] if problems else balancers:
         problems += _check_vrrp(host, balancers, hostvars, ips, floating)
-    problems += _check_limit(floating, balancers, excluded)
+    problems += _check_limit(floating, balancers, excluded or {})
     warnings = (
         [
             f"{FLOATING} {floating} (the VIP) is outside the subnets of {join(outside)}; clients "
@@ -130,12 +130,11 @@ def _reserved(vip: str, links: list[interfaces.Link]) -> dict[str, str]:
     }
 
 
-def _check_limit(vip: str, balancers: Sequence[str], excluded: Sequence[Values]) -> list[str]:
+def _check_limit(vip: str, balancers: Sequence[str], excluded: Mapping[str, Values]) -> list[str]:
     """Reject a --limit after which the load balancers would disagree on the VIP or their peers."""
-    members = {one["__minio_outsider"]: one.get("member") or {} for one in excluded}
-    playing = [name for name in balancers if name not in members]
+    playing = [name for name in balancers if name not in excluded]
     for name in balancers if playing else []:
-        member = members.get(name, {})
+        member = excluded.get(name, {})
         if not member.get("vip"):
             continue
         fix = f"but --limit excludes {name}; run site.yml on all hosts"

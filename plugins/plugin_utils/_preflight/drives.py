@@ -12,8 +12,8 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
-from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import may_change
 
+from .._topology.drive_plan import may_change
 from . import pools as pool_list
 from .model import Check, Cluster, Facts, Findings
 

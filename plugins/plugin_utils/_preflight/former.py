@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._controller import tables
+from .._common import tables
 from .specs import LIMITS, Data
 from .values import shown
 

@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._controller import tables
+from .._common import tables
 from .._topology.topology import WIDEST_LABEL, format_rows
 from . import controller, drives, encryption, installation, neighbours, network, system
 from .model import Check, Cluster, Facts, Findings

@@ -61,7 +61,8 @@ __minio_preflight_ca_problems: >-
 # Results of the checks of the VIP and of the hosts' addresses.
 __minio_preflight_addresses: >-
   {{ groups | oracle1.minio.preflight_addresses(hostvars, minio_lb_address, __minio_names_are_written, __minio_addresses,
-  __minio_preflight_outside.results | default([])) }}
+  dict(__minio_preflight_excluded | map(attribute='__minio_outsider') | zip(__minio_preflight_excluded | map(attribute='member', default={})))) }}
+__minio_preflight_excluded: "{{ __minio_preflight_outside.results | default([]) }}"
 
 # The node addresses and ports that every host must reach.
 __minio_preflight_peers: >-

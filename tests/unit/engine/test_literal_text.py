@@ -21,12 +21,12 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes im
     escaped,
     unescaped,
 )
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import parse
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import plain
-from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.adoption import (
+from ansible_collections.oracle1.minio.plugins.plugin_utils._adoption.inventory import (
     adoption,
     literal,
 )
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import parse
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import plain
 
 TEMPLATES = Path(__file__).resolve().parents[3] / "roles/minio_operations/templates/adopt"
 JINJA = jinja2.Environment(loader=jinja2.FileSystemLoader(TEMPLATES), trim_blocks=True)

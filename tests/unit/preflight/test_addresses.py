@@ -272,7 +272,7 @@ def test_limit_is_rejected_if_the_load_balancers_would_disagree(vip, recorded, w
         ("192.0.2.11/24", {}),
         ("192.0.2.12/24", {}),
         floating="192.0.2.10",
-        excluded=[{"__minio_outsider": "minio1", "member": member}],
+        excluded={"minio1": member},
     )["problems"]
     assert [mentions(one, words, "--limit excludes minio1") for one in problems] == [True] * bool(
         words

@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
+import collections
 import copy
 
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import patches
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
-from ansible_collections.oracle1.minio.plugins.plugin_utils._controller.tables import table
+from ansible_collections.oracle1.minio.plugins.plugin_utils._common.tables import table
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets, releases
 from patches.tools import frozen
 from tests.releases import DEFAULT, FROZEN, VERSIONS, builds, installed
@@ -38,6 +39,12 @@ def test_each_set_belongs_to_a_finished_release():
 def test_frozen_sets_hold_only_the_patches_that_they_list():
     listed = {file for version in FROZEN for file in patch_sets.read(PATCHES / version).files}
     assert set(PATCHES.glob("[0-9]*/**/*.txt")) <= listed
+
+
+def test_no_file_is_stored_twice():
+    files = [path for path in PATCHES.glob("*/**/*") if path.suffix in (".go", ".txt")]
+    contents = collections.Counter(path.read_bytes() for path in files)
+    assert [path for path in files if contents[path.read_bytes()] > 1] == []
 
 
 def test_downgrade_of_the_frozen_sets_stays_allowed():

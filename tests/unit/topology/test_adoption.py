@@ -8,8 +8,8 @@ from collections import defaultdict
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import read_format
+from ansible_collections.oracle1.minio.plugins.plugin_utils._adoption.inventory import adoption
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import settings as checks
-from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.adoption import adoption
 
 HOSTS = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]
 VARS = defaultdict(dict, old={"ansible_host": "192.0.2.1", "ansible_password": "secret"})

@@ -21,8 +21,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes im
 
 from .._preflight import drives as drive_checks
 from .._preflight import settings as setting_checks
-from .notices import notices
-from .topology import plan
+from .._topology.notices import notices
+from .._topology.topology import plan
 
 Server = Mapping[str, Any]
 
