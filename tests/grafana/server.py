@@ -60,24 +60,20 @@ def provisioned(kind: str, key: str) -> list[dict[str, Any]]:
     ]
 
 
-def dashboards() -> list[dict[str, Any]]:
-    """Return the readable dashboards with their folders. Unreadable files are logged and skipped."""
+def search(kind: str) -> list[dict[str, Any]]:
+    """Return the folders and the readable dashboards. Unreadable files are logged and skipped."""
     found = []
     for provider in provisioned("dashboards", "providers"):
+        found.append({"type": "dash-folder", "title": provider["folder"]})
         for path in Path(provider["options"]["path"]).glob("*.json"):
             try:
                 board = json.loads(path.read_text())
             except PermissionError as error:
                 print(error, flush=True)
             else:
-                found.append(
-                    {
-                        "uid": board["uid"],
-                        "title": board["title"],
-                        "folderTitle": provider["folder"],
-                    }
-                )
-    return found
+                named = {key: board[key] for key in ("uid", "title")}
+                found.append({"type": "dash-db", "folderTitle": provider["folder"], **named})
+    return [entry for entry in found if kind in ("", entry["type"])]
 
 
 def ask(source: dict[str, Any]) -> dict[str, str]:
@@ -113,31 +109,32 @@ def serve() -> None:
         PASSWORD.write_text(digest(ini["security"]["admin_password"]))
 
     class Handler(http.server.BaseHTTPRequestHandler):
-        def answer(self) -> Any:
-            if self.path == "/api/health":
-                return {"database": "ok"}
+        def answer(self) -> tuple[int, Any]:
+            url = urllib.parse.urlsplit(self.path)
+            if url.path == "/api/health":
+                return 200, {"commit": "stand-in", "database": "ok", "version": "12.1.0"}
             user, _, password = (
                 base64.b64decode(self.headers.get("Authorization", "").partition(" ")[2])
                 .decode()
                 .partition(":")
             )
             if (user, digest(password)) != (ini["security"]["admin_user"], PASSWORD.read_text()):
-                return None
-            if self.path == "/api/search":
-                return dashboards()
-            if self.path == "/api/dashboards/home":
-                return {
-                    "dashboard": json.loads(
-                        Path(ini["dashboards"]["default_home_dashboard_path"]).read_text()
-                    )
-                }
-            return ask(sources[self.path.split("/")[4]])
+                return 401, {"message": "Invalid username or password"}
+            if url.path == "/api/search":
+                return 200, search(dict(urllib.parse.parse_qsl(url.query)).get("type", ""))
+            if url.path == "/api/dashboards/home":
+                home = Path(ini["dashboards"]["default_home_dashboard_path"]).read_text()
+                return 200, {"dashboard": json.loads(home), "meta": {"canSave": False}}
+            asked = re.fullmatch(r"/api/datasources/uid/([^/]+)/health", url.path)
+            if not asked or asked[1] not in sources:
+                return 404, {"message": "Not found"}
+            health = ask(sources[asked[1]])
+            return 200 if health["status"] == "OK" else 400, health
 
         def do_GET(self) -> None:  # noqa: N802 the name that http.server calls
-            said = self.answer()
-            failed = isinstance(said, dict) and said.get("status") == "ERROR"
-            body = json.dumps({"message": "Unauthorized"} if said is None else said).encode()
-            self.send_response(401 if said is None else 400 if failed else 200)
+            status, said = self.answer()
+            body = json.dumps(said).encode()
+            self.send_response(status)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()

@@ -1,4 +1,4 @@
-"""Tests of the Grafana installation. They use a mock Grafana package from tests/grafana."""
+"""Tests of the Grafana installation. The nightly ones need the stand-in of tests/grafana."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from tests.support.collection.credentials import ca_file, secret
-from tests.support.scenario.hosts import IMAGE, LAB, MONITOR, ssh
+from tests.support.scenario.hosts import LAB, MONITOR, ssh
 from tests.support.scenario.playbooks import play
 
 ADDRESS = (LAB[MONITOR]["ansible_host"], 3001)
@@ -34,7 +34,7 @@ def ask(path: str, password: str = "") -> Any:
 
 
 def test_grafana_loads_the_dashboards_and_can_query_prometheus():
-    boards = ask("search")
+    boards = ask("search?type=dash-db")
     assert (len(boards), {board["folderTitle"] for board in boards}) == (7, {"MinIO"})
     assert ask("dashboards/home")["dashboard"]["uid"] == "minio-overview"
     assert ask("datasources/uid/minio-prometheus/health")["status"] == "OK"
@@ -102,22 +102,19 @@ def test_existing_grafana_keeps_its_default_data_source():
 
 def installed() -> str:
     """The version of Grafana's package."""
-    query = "dpkg-query -Wf '${Version}' grafana || rpm -q --qf '%{VERSION}' grafana"
-    return str(ssh(MONITOR, "sh", "-c", query).stdout)
+    return str(ssh(MONITOR, "dpkg-query", "-Wf", "${Version}", "grafana").stdout)
 
 
 def upgraded() -> str:
     """Run the package manager's upgrade, for Grafana only. Return the version afterwards."""
     # `apt-get install` would name the package, and so try to override the hold.
     apt = "apt-get -s upgrade | awk '/^Inst grafana /{print $2}' | xargs -r apt-get -y install"
-    script = f"if command -v dnf; then dnf -y upgrade 'grafan*'; else {apt}; fi"
-    done = ssh(MONITOR, "sh", "-c", script)
+    done = ssh(MONITOR, "sh", "-c", apt)
     assert done.returncode == 0, done.stdout + done.stderr
     return installed()
 
 
-# Only the Rocky look-alikes have dnf, and the default scenario leaves out nightly tests.
-@(pytest.mark.gate if "rocky" in IMAGE else pytest.mark.nightly)
+@pytest.mark.nightly
 def test_grafana_version_downgrades_and_holds_the_package_until_it_is_removed() -> None:
     def changes(*arguments: str) -> list[str]:
         run = play("monitoring", *GRAFANA, *arguments)
@@ -137,7 +134,7 @@ def test_grafana_version_downgrades_and_holds_the_package_until_it_is_removed() 
     assert upgraded() == OLDER
     changes()
     assert (installed(), upgraded()) == (OLDER, NEWER)
-    # The upgrade of the RPM resets /etc/grafana, which later tests would see as drift.
+    # The upgrade resets the modes in /etc/grafana, which later tests would see as drift.
     changes()
 
 
