@@ -228,7 +228,7 @@ def no_load_balancer_holds_the_VIP(monitor, _nodes):  # noqa: N802 named after i
     with black_hole("127.0.0.2") as address:
         for node in (1, 2):
             monitor.collectors[node]["vip"] = address
-        yield ["minio1 does not take it", "minio2 does not take it"]
+        yield ["does not respond to minio1", "does not respond to minio2"]
 
 
 def two_load_balancers_hold_the_VIP(monitor, nodes):  # noqa: N802 named after its row

@@ -88,6 +88,7 @@ two_pools:
       info: {pools: [{index: 0, name: a, state: serving, total: 100, free: 70}, {index: 1, name: b, state: serving, total: 100, free: 70}]}
     pool_content_info:
       content: {drives: 1, uploads: 0, settings: {}, objects: &none {count: 0, names: []}, superseded: *none, stuck: *none, nested: *none, markers: *none}
+uneven: {results: {pool: {pool: {uneven: true}}}}
 older_copy: {results: {pool_content_info: {content: {superseded: {count: 1, names: [photos/a]}}}}}
 writes_stopped: {vars: {minio_topology_writes_stopped: true}}
 new_drive:

@@ -33,5 +33,8 @@ def test_benchmark_removes_its_own_data_and_no_other(run, server, tmp_path):
         s3.put_object(Bucket=benchmark.NAME, Key=key, Body=b"x")
     assert "has other objects" in run("benchmark", given)["msg"]
     s3.delete_object(Bucket=benchmark.NAME, Key="mine")
+    s3.create_bucket(Bucket="in-use")
+    s3.put_object(Bucket="in-use", Key="key", Body=b"x")
+    assert "the cluster is in use" in run("benchmark", given | {"confirmed": False})["msg"]
     assert len(run("benchmark", given)["benchmark"]["table"]) == 5
     assert benchmark.NAME not in str(s3.list_buckets())

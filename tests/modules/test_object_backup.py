@@ -98,6 +98,14 @@ def backup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
             yield Backup(cluster, site)
 
 
+def test_steps_without_another_site_say_what_is_missing(backup: Backup) -> None:
+    for action in ("failover", "rebuild", "failback"):
+        assert "minio_standby lacks" in backup.step(action)
+    backup.manifest = {}
+    for action in ("compare", "retrieve"):
+        assert "replicates no bucket" in backup.step(action)
+
+
 def test_lost_cluster_gets_all_versions_back_with_ids_times_tags_and_locks(backup: Backup) -> None:
     backup.configure(object_lock=True)
     cluster, s3, now = backup.cluster, backup.cluster.s3(), datetime.now(timezone.utc)

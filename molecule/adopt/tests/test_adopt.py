@@ -315,6 +315,7 @@ def installed(kind: str) -> Existing:
     return Existing(f"http://{LAB[f'{kind}1']['ansible_host']}:{port}", root, region, STATE / kind)
 
 
+@pytest.mark.short
 def test_adopt_playbook_generates_an_inventory_from_a_minio_cluster_in_containers(containers):
     containers.fill()
     user = STATE / "old.json"
@@ -422,6 +423,7 @@ def test_single_server_moves_to_three_hosts_while_a_client_overwrites_keys():
     destroy(old)
 
 
+@pytest.mark.short
 def test_failed_cutover_returns_to_the_old_cluster(containers):
     before = containers.everything(containers.root)
     given = {
@@ -461,6 +463,7 @@ def test_failed_cutover_returns_to_the_old_cluster(containers):
     assert containers.everything(containers.root) == before
 
 
+@pytest.mark.short
 def test_minio_cluster_in_containers_is_migrated_to_new_hosts_while_clients_write(containers):
     before = containers.everything(containers.root)
     inventory = ["-i", str(containers.folder)]
@@ -534,7 +537,7 @@ def interrupt_the_hold(cluster: Existing, hosts: list[str]) -> None:
     load.remove()
 
 
-@pytest.mark.parametrize("kind", ["hand", "role"])
+@pytest.mark.parametrize("kind", ["hand", pytest.param("role", marks=pytest.mark.short)])
 def test_collection_takes_over_an_existing_cluster_on_the_same_hosts(kind):
     cluster, hosts = installed(kind), [f"{kind}{number}" for number in (1, 2, 3)]
     before = cluster.fill()

@@ -6,6 +6,7 @@ import time
 
 import pytest
 
+from tests.support.collection.credentials import secret
 from tests.support.scenario.changes import MACHINES, boot
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, NODES, ssh
@@ -50,3 +51,4 @@ def test_host_that_loses_power_sends_one_message(host, prometheus, receiver, tmp
         boot(host)
         MACHINES.wait_whole()
     receiver.wait_for({"MinioNodeDown"}, "resolved", 120)
+    assert receiver.tokens == {f"Bearer {secret('webhook')}"}

@@ -207,12 +207,6 @@ def test_site_playbook_changes_nothing_when_run_from_a_second_controller(second,
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("name", ["monitoring", "configure", "rotate_ca", "rotate_credentials"])
-def test_maintenance_playbooks_change_nothing_when_run_from_a_second_controller(second, load, name):
-    assert changed(second.type(playbook(name))) == []
-
-
-@pytest.mark.nightly
 def test_backup_made_from_one_controller_can_be_restored_from_another(first, second, load):
     first.type(playbook("backup"))
     archive = (

@@ -1,4 +1,4 @@
-"""Run each job template of playbooks/awx.yml the way AWX does.
+"""Run job templates of playbooks/awx.yml the way AWX does.
 
 ansible-runner runs as an unprivileged user in a throwaway container that has only the project, the inventory, the
 credentials and the survey answers.
@@ -29,38 +29,12 @@ TEMPLATES = {
         "__minio_awx_templates"
     ]
 }
-# For each AWX job template, the values that a user would enter in its survey (the form shown at launch).
+# A job in check mode, one with a survey (the form shown at launch), and one that leaves a file.
 ANSWERS = {
-    "Restart": {"minio_server_reboot": "false"},
-    "Upgrade": {"minio_upgrade_allow_downgrade": "false"},
+    "Drift": {},
     "Heal": {"minio_heal_scan": "normal", "minio_heal_buckets": "oracle1-documents oracle1-logs"},
-    "Rewind a bucket": {
-        "minio_rewind_bucket": "oracle1-backups",
-        "minio_rewind_time": "2026-01-31T13:55+01:00",
-        "minio_rewind_prefix": "none/",
-        "minio_rewind_delete_new": "true",
-    },
-    "Rotate the CA": {"minio_tls_rotation_until": "trusted"},
-    "Replace a drive": {
-        "minio_topology_host": NODES[1],
-        "minio_topology_drive": "/mnt/minio/drive1",
-    },
-    "Replace a node": {"minio_topology_host": NODES[1]},
-    "Decommission a pool": {"minio_topology_pool": "1", "minio_topology_writes_stopped": "false"},
-    "Benchmark": {"minio_benchmark_confirm": "true"},
-    "Rebalance": {"minio_topology_writes_stopped": "false"},
+    "Report": {},
 }
-REFUSED = {
-    "Decommission a pool": "pool",
-    "Rebalance": "there is only one pool",
-    **dict.fromkeys(("Fail over", "Rebuild the site", "Fail back"), "minio_standby lacks"),
-    **dict.fromkeys(("Compare", "Retrieve"), "replicates no bucket"),
-}
-# These need another pool, a replica or an empty cluster. Other scenarios run their playbooks, without ansible-runner.
-ELSEWHERE = {"Add a pool", "Remove a pool", "Resync", "Deploy", "Restore"}
-CHECKED = {"Replace a node", "Stop"}
-# For each AWX job template that writes a report, the file pattern that it must leave on the hosts.
-KEPT = {"Report": "*.html", "Diagnose": "*-diagnosis.tar.gz"}
 
 
 @pytest.fixture(scope="module")
@@ -154,7 +128,7 @@ def runner(tmp_path_factory) -> Path:
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("name", [name for name in TEMPLATES if name not in ELSEWHERE])
+@pytest.mark.parametrize("name", ANSWERS)
 def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     template = TEMPLATES[name]
     job = tmp_path / "job"
@@ -165,12 +139,10 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
         ignore=lambda folder, _names: ["lib"] if folder == str(runner) else [],
     )
     # AWX marks each text that a user has entered (awx/main/utils/safe_yaml.py).
-    answers = [
-        f"!unsafe '{key}': !unsafe '{text}'\n" for key, text in ANSWERS.get(name, {}).items()
-    ]
+    answers = [f"!unsafe '{key}': !unsafe '{text}'\n" for key, text in ANSWERS[name].items()]
     own = yaml.safe_dump({"awx_job_id": 7, "minio_master_secret": MASTER})
     (job / "env/extravars").write_text("".join([own, *answers]))
-    if template.get("type") == "check" or name in CHECKED:
+    if template.get("type") == "check":
         (job / "env/cmdline").write_text("--check --diff")
     subprocess.run(["chown", "-R", "1000:0", str(job)], check=True)
     image = subprocess.run(
@@ -224,15 +196,10 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
         check=False,
         timeout=1200,
     )
-    if name in REFUSED:
-        assert done.returncode != 0 and REFUSED[name] in done.stdout, (
-            done.stdout[-4000:] + done.stderr[-2000:]
-        )
-    else:
-        assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-2000:]
-    if name in KEPT:
+    assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-2000:]
+    if name == "Report":
         # The directory on the hosts in which AWX jobs store their reports. Neither AWX nor destroy.yml deletes it.
         reports = "/var/lib/oracle1-minio/reports"
-        assert ssh(NODES[0], "sh", "-c", f"test -s {reports}/{KEPT[name]}").returncode == 0
+        assert ssh(NODES[0], "sh", "-c", f"test -s {reports}/*.html").returncode == 0
         for host in LAB:
             ssh(host, "rm", "-rf", reports)

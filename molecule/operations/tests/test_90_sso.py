@@ -39,9 +39,8 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
     cluster.ca = str(tmp_path / "cluster.crt")
     inventory = {"minio_configure_manifest_sign_on": part, "minio_tls_ca_generation": generation}
     variables = ["-e", json.dumps(inventory)]
-    # Remove the accounts that earlier tests created outside the manifest, because enabling LDAP would lock them out.
+    # Remove the account that an earlier test created outside the manifest, because enabling LDAP would lock it out.
     cluster.mc("admin", "user", "svcacct", "rm", "oracle1", "device-2", ok=False)
-    cluster.mc("admin", "user", "rm", "oracle1", "by-hand", ok=False)
     run = play("configure", *variables)
     assert run.status == 0, run.text[-3000:]
     assert directory.password not in run.text

@@ -1,4 +1,4 @@
-"""Prometheus on a live cluster: access control, and the presence of all metrics. The Molecule scenario `operations` tests the alerts."""
+"""Prometheus on a live cluster: access control, and the presence of all metrics. tests/alerts causes the alerts."""
 
 from __future__ import annotations
 

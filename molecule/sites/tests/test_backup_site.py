@@ -19,6 +19,7 @@ from tests.support.collection.credentials import MASTER
 from tests.support.endpoint import Endpoint
 from tests.support.scenario.hosts import LAB, ssh
 
+pytestmark = pytest.mark.short
 GUIDE = (ROOT / "docs/object_backup.md").read_text()
 # getting_started.md says how the playbooks are named without a clone.
 INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, RETRIEVE, *RECOVER = (

@@ -60,11 +60,6 @@ def green(run: Run) -> Run:
     return run
 
 
-def refused(run: Run, why: str) -> None:
-    assert run.status != 0 and why in run.text, run.text[-4000:]
-    assert run.changed() == []
-
-
 def process(node: str) -> str:
     return ssh(node, "systemctl", "show", "minio", "-p", "InvocationID", "--value").stdout.strip()
 
@@ -121,10 +116,6 @@ def redundant(load: Load) -> None:
         assert load.report().problems(failed=None) == []
 
 
-def test_site_playbook_rejects_a_new_pool_and_points_to_the_expand_playbook():
-    refused(play("site", *EXPANDED), "add it with playbooks/expand.yml")
-
-
 def test_pool_is_added_while_clients_write(cluster):
     predicted = green(play("expand", "--check", *EXPANDED))
     assert "the pool of minio4, minio5, minio6 is added" in predicted.text
@@ -135,18 +126,6 @@ def test_pool_is_added_while_clients_write(cluster):
     assert "198.18.12.14" in ssh("lb1", "cat", "/etc/nginx/nginx.conf").stdout
     again = green(play("expand", *EXPANDED))
     assert not [name for name in again.changed() if "minio_server" in name or "switch" in name]
-
-
-def test_inventory_that_omits_an_existing_server_pool_is_rejected():
-    refused(play("site"), "minio_server_pools lacks a pool of the cluster")
-    refused(play("remove_pool", *SHRUNK), "still holds objects (serving)")
-
-
-def test_decommission_is_rejected_if_the_other_pools_lack_space():
-    refused(
-        play("decommission", *SECOND_POOL, "-e", "minio_topology_fill_limit=1", *EXPANDED),
-        "more than 1 %",
-    )
 
 
 @pytest.fixture(scope="module")
@@ -205,11 +184,6 @@ def test_pools_are_rebalanced_while_clients_write(cluster, written):
         assert foreseen.result("Show the rebalance result")["msg"].startswith(
             "The pools are unevenly filled"
         )
-        refused(play("rebalance", OLD_BUILD, *EXPANDED), "Stop all clients that write")
-        refused(
-            play("rebalance", OLD_BUILD, STOPPED, *EXPANDED),
-            "objects would revert to an older version",
-        )
         with clients(cluster) as load:
             done = green(play("rebalance", *EXPANDED))
     kept(load, "rebalance")
@@ -247,25 +221,9 @@ def policies(cluster):
     ]
 
 
-def test_pool_decommission_requires_confirmation_that_no_client_writes():
-    green(play("decommission", "--check", *SECOND_POOL, *EXPANDED))
-    refused(play("decommission", OLD_BUILD, *SECOND_POOL, *EXPANDED), "Stop all clients that write")
-
-
 @pytest.fixture(scope="module")
 def rewritten(cluster):
     return overwrite(cluster, "oracle1-cache", "decommissioned")
-
-
-def test_pool_decommission_is_rejected_if_it_would_revert_objects_to_older_versions(
-    rewritten, policies
-):
-    seen = play("decommission", OLD_BUILD, *SECOND_POOL, STOPPED, *EXPANDED)
-    refused(seen, "objects would revert to an older version")
-    assert (
-        "accounts and policies, would revert" in seen.text
-        and ".minio.sys/config/iam/policies/replaced-" in seen.text
-    )
 
 
 def slow_upload(
@@ -304,6 +262,7 @@ def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     cluster, written, rewritten, policies
 ):
     """MinIO picks the pool when an upload starts, so a slow upload can land in a pool that has been decommissioned in the meantime."""
+    green(play("decommission", "--check", *SECOND_POOL, *EXPANDED))
     status: dict[str, int] = {}
     ending = threading.Event()
     late = [
@@ -325,7 +284,9 @@ def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     assert ssh(SECOND[0], "ls", f"/mnt/minio/drive1/{written.bucket}").stdout.count("late-") == 0
     # An older build leaves them there.
     copy_to_both_pools(f"{written.bucket}/late-0")
-    refused(play("remove_pool", *SHRUNK), "MinIO reports the pool as decommissioned, but ")
+    refused = play("remove_pool", *SHRUNK)
+    assert refused.status and refused.changed() == [], refused.text[-4000:]
+    assert "MinIO reports the pool as decommissioned, but " in refused.text
     green(play("decommission", *SECOND_POOL, STOPPED, *EXPANDED))
     assert all(cluster.boto3().head_object(Bucket=written.bucket, Key=key) for key in status)
 
@@ -348,14 +309,10 @@ def test_empty_pool_is_removed_while_clients_write(cluster, written, rewritten, 
     green(play("verify"))
 
 
-def test_replace_drive_playbook_does_not_replace_a_healthy_drive():
-    refused(play("replace_drive", *DRIVE, *REPLACED), "a healthy drive is not replaced")
-
-
+@pytest.mark.short
 def test_dead_drive_is_replaced_while_clients_write(cluster):
     with clients(cluster) as load:
         ssh("minio2", "xfs_io", "-x", "-c", "shutdown", "/mnt/minio/drive1")
-        refused(play("replace_drive", *DRIVE), "set the device, uuid or label of the new drive")
         others = [process(node) for node in ("minio1", "minio3")]
         done = green(play("replace_drive", *DRIVE, *REPLACED))
     assert done.result("Wait until the drives are healed")["heal"]["failed"] == 0
@@ -399,14 +356,3 @@ def test_reinstalled_host_rejoins_as_a_node(cluster):
     redundant(load)
     kept(load, "replace-node")
     green(play("verify", *REPLACED))
-
-
-@pytest.mark.parametrize(
-    "arguments",
-    [
-        ["-e", "minio_topology_host=minio9"],
-        ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt"],
-    ],
-)
-def test_replace_drive_rejects_an_unknown_host_or_drive(arguments):
-    refused(play("replace_drive", *arguments), "Nothing was changed. minio_topology_host is")

@@ -6,7 +6,7 @@ import itertools
 import json
 
 import pytest
-from test_topology import FIRST, clients, green, kept, refused, reinstall
+from test_topology import FIRST, clients, green, kept, reinstall
 
 from tests.resilience.cluster import Cluster
 from tests.support.load import repeating
@@ -48,6 +48,7 @@ def run(tmp_path):
     return with_pools
 
 
+@pytest.mark.short
 def test_each_host_gets_further_drives_without_a_failed_request(cluster, s3, run):
     def create(_client) -> None:
         s3.create_bucket(Bucket=(name := f"meanwhile-{len(made)}"))
@@ -55,7 +56,6 @@ def test_each_host_gets_further_drives_without_a_failed_request(cluster, s3, run
 
     s3.create_bucket(Bucket="grown", ObjectLockEnabledForBucket=True)
     before, made = fill(s3, "a"), {"grown"}
-    refused(run([OLD, MORE], "preflight"), "add it with playbooks/expand.yml")
     with clients(cluster, rate=3) as load, repeating(create, pause=20):
         green(run([OLD, MORE], "expand"))
     assert made <= {bucket["Name"] for bucket in s3.list_buckets()["Buckets"]}
@@ -63,6 +63,7 @@ def test_each_host_gets_further_drives_without_a_failed_request(cluster, s3, run
     load.remove()
 
 
+@pytest.mark.short
 def test_drive_and_host_of_several_pools_are_replaced(s3, run):
     before, lab = fill(s3, "d"), Cluster(f"molecule-{SCENARIO}", (), (), STATE)
     drive, spare = MORE["drives"][1], "/dev/vdc"
@@ -77,6 +78,7 @@ def test_drive_and_host_of_several_pools_are_replaced(s3, run):
         assert versions(s3) == before
 
 
+@pytest.mark.short
 def test_fourth_host_joins_without_a_failed_request(cluster, s3, run):
     reinstall("minio4")
     before = fill(s3, "b")
@@ -86,6 +88,7 @@ def test_fourth_host_joins_without_a_failed_request(cluster, s3, run):
     load.remove()
 
 
+@pytest.mark.short
 def test_first_pool_leaves_and_any_node_may_stop(cluster, s3, run):
     before = fill(s3, "c")
     with clients(cluster, rate=3) as load:
@@ -107,8 +110,7 @@ def test_first_pool_leaves_and_any_node_may_stop(cluster, s3, run):
             assert versions(s3) == before
 
 
-def test_benchmark_asks_names_a_bottleneck_and_fails_no_request(cluster, s3, run):
-    refused(run([MORE, WIDE], "benchmark"), "the cluster is in use")
+def test_benchmark_names_a_bottleneck_and_fails_no_request(cluster, s3, run):
     with clients(cluster, rate=3) as load:
         done = green(run([MORE, WIDE], "benchmark", "-eminio_benchmark_confirm=true"))
     assert load.report().problems() == []

@@ -32,22 +32,6 @@ class Prometheus(dashboards.Prometheus):
             if alert["state"] == "firing"
         }
 
-    def wait_for(
-        self, expected: set[str], seconds: float, beside: frozenset[str] = frozenset()
-    ) -> float:
-        """Wait until all `expected` alerts have fired, and return the seconds that it took.
-
-        Fails immediately on an alert that is not in `expected`, `beside` or QUIET.
-        """
-        start, seen = time.monotonic(), set()
-        while not expected <= (seen := seen | self.firing()):
-            assert time.monotonic() - start < seconds, f"only {sorted(seen)} after {seconds} s"
-            time.sleep(1)
-            assert seen <= expected | beside | QUIET, (
-                f"unexpected alerts: {seen - expected - beside - QUIET}"
-            )
-        return time.monotonic() - start
-
     def wait_until_quiet(self, seconds: float) -> None:
         start = time.monotonic()
         while seen := self.firing() - QUIET:

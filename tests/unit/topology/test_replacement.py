@@ -64,6 +64,14 @@ CASES = [
         "mount",
         "",
     ),
+    (
+        "failed drive, still listed",
+        drive(OLD, OLD, **DEAD),
+        info(minio2="faulty"),
+        False,
+        "watch",
+        "set the device, uuid or label of the new drive",
+    ),
     ("new drive already mounted", drive(OLD, OLD), info(), False, "watch", ""),
     (
         "new drive mounted and empty",
