@@ -20,13 +20,13 @@ test: lab  ## Run the tests that every change must pass, as CI does: all except 
 	@$(RUN) PYTEST_ADDOPTS='-m "gate or not nightly" --no-cov' python -m tests.run docs unit+meta binaries \
 		regression modules clients checker+sanity-short molecule-default+lint+server-short
 
-test-release: tools  ## Run the suites that a release must pass, except those that have passed on today's inputs (hours)
+test-release: tools  ## Run the suites that a release must pass, except those that have passed on today's inputs (three hours)
 	@$(RUN) python -m tests.run --pending release
 
-test-nightly: tools  ## Run test-release, and then the extended suites in turn (many hours), or only SUITES="NAME.."
-	@$(RUN) python -m tests.run $(if $(SUITES),binaries $(SUITES),--pending release extended)
+test-nightly: tools  ## Run test-release, and then the other suites in turn (many hours), or only SUITES="NAME.."
+	@$(RUN) python -m tests.run $(if $(SUITES),binaries $(SUITES),--pending release others)
 
-test-status: venv  ## List the suites that have not passed on today's inputs, and the minutes of each suite
+test-status: venv  ## Name the tests that prove your change, and list each suite's state and minutes
 	@$(RUN) python -m tests.results
 
 test-fast: venv  ## Run the lint, unit and meta tests (a few minutes)
@@ -36,7 +36,7 @@ lint sanity unit meta: venv  ## Run a single suite
 	@$(RUN) python -m tests.run $@
 
 integration: tools
-	@$(RUN) python -m tests.run binaries regression modules
+	@$(RUN) python -m tests.run binaries regression modules modules-awx modules-maintenance
 
 clients sso upstream arm64: tools
 	@$(RUN) python -m tests.run binaries $@

@@ -1,101 +1,132 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the files that a suite's result depends on, and hash them.
-
-These are the suite's declared inputs, all that its tests import, and the code blocks of the pages that its tests name.
-Other text of the manual is an input only of the suites that check the whole repository.
-"""
+"""Find the suites that own a file (tests/owners.yml), and hash what a suite's result depends on."""
 
 from __future__ import annotations
 
-import ast
 import fnmatch
 import hashlib
+import json
 import os
 import re
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Callable
 from functools import cache
-from pathlib import PurePosixPath
 
-from tests.suites import REPOSITORY, ROOT, Suite
+import yaml
+
+from tests.suites import RECORDED, REPOSITORY, ROOT
 
 RECORD = "tests/results.json"
-TESTS = ("tests/", "molecule/")
 CODE_BLOCK = re.compile(rb"^ *```.*?^ *```|^ {4,}\S[^\n]*", re.M | re.S)
+BUILD_FIELDS = ("component", "release", "version", "tagged", "commit", "build", "downloads")
+
+
+def _builds(text: bytes) -> bytes:
+    entries = yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))["catalogue"]
+    fields = [[entry.get(field) for field in BUILD_FIELDS] for entry in entries]
+    return json.dumps(fields, sort_keys=True, default=str).encode()
+
+
+# The part of a file that a suite with servers depends on. The first match applies.
+COUNTED: dict[str, Callable[[bytes], bytes]] = {
+    "roles/minio_cluster/files/releases.yml": _builds,
+    "patches/*.txt": lambda text: b"".join(re.findall(rb"(?ms)^closes: .*?$|^file: .*", text)),
+    # The table of faults.
+    "docs/monitoring.md": lambda text: b"".join(re.findall(rb"(?m)^\| .*", text)),
+    # Tests run the examples.
+    "*.md": lambda text: b"\n".join(CODE_BLOCK.findall(text)),
+}
+
+
+def _git(*arguments: str) -> bytes:
+    return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, check=False).stdout
+
+
+def _paths(*arguments: str) -> set[str]:
+    return set(os.fsdecode(_git(*arguments)).split("\0")) - {"", RECORD}
 
 
 def files() -> set[str]:
     """Return the files of the work tree that Git does not ignore. A tree without Git has none."""
-    listing = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
-    listed = subprocess.run(listing, cwd=ROOT, capture_output=True, text=True, check=False).stdout
-    return {path for path in listed.split("\0") if path and os.path.lexists(ROOT / path)} - {RECORD}
+    listed = _paths("ls-files", "-z", "--cached", "--others", "--exclude-standard")
+    return {path for path in listed if os.path.lexists(ROOT / path)}
+
+
+def _expanded(pattern: str) -> list[str]:
+    if not (braces := re.search(r"{(.*?)}", pattern)):
+        return [pattern]
+    choices = (pattern.replace(braces[0], one, 1) for one in braces[1].split(","))
+    return [one for choice in choices for one in _expanded(choice)]
 
 
 @cache
-def _references(path: str, source: bytes) -> tuple[set[str], set[str]]:
-    """Return the files that may be loaded with a Python file, and the pages that it names."""
-    modules, pages = set(), set()
-    for node in ast.walk(ast.parse(source, path)):
-        if isinstance(node, ast.Import):
-            modules |= {alias.name for alias in node.names}
-        elif isinstance(node, ast.ImportFrom):
-            parents = PurePosixPath(path).parts[: -node.level] if node.level else ()
-            base = ".".join(filter(None, [*parents, node.module]))
-            modules |= {f"{base}.{alias.name}" for alias in node.names}
-        elif isinstance(node, ast.Constant) and path.startswith(TESTS):
-            if re.fullmatch(r"[\w*/]+\.md", str(node.value)):
-                pages.add(str(node.value))
-    prefix = "ansible_collections.oracle1.minio."
-    stems = {name.removeprefix(prefix).replace(".", "/") for name in modules}
-    return set(_loaded_with(path, stems)), pages
+def patterns() -> dict[str, list[str]]:
+    """Map each pattern to its suites. The most specific pattern is first."""
+    found: dict[str, list[str]] = {}
+    for name, listed in yaml.safe_load((ROOT / "tests/owners.yml").read_bytes()).items():
+        for pattern in (one for entry in listed for one in _expanded(entry)):
+            found.setdefault(pattern, []).append(name)
+    return {one: found[one] for one in sorted(found, key=lambda one: (one[-1] == "*", -len(one)))}
 
 
-def _loaded_with(path: str, modules: set[str]) -> Iterator[str]:
-    """Yield the files that Python and pytest may load with a file that imports these modules."""
-    for module in map(PurePosixPath, modules):
-        for name in (module, *module.parents):
-            yield from (f"{name}.py", f"{name}/__init__.py", f"lab/{name}.py")
-    if path.startswith(TESTS):
-        for folder in PurePosixPath(path).parents:
-            yield from (str(folder / "conftest.py"), str(folder / "__init__.py"))
+@cache
+def pattern_of(path: str) -> str:
+    return next((one for one in patterns() if fnmatch.fnmatchcase(path, one)), "")
 
 
-def of(suite: Suite) -> dict[str, bytes]:
-    """Return the content that counts, for each input of the suite."""
-    present = files()
-    if suite.inputs == REPOSITORY:
-        return {path: _content(path) for path in present}
-    folders = tuple(f"{name}/" for name in suite.inputs)
-    todo = {path for path in present if f"{path}/".startswith(folders) and path[-3:] != ".md"}
-    found: dict[str, bytes] = {}
-    for name in suite.inputs:
-        path, _mark, start = name.partition("#")
-        if start and path in present:
-            found[name] = b"".join(re.findall(b"(?m)^%s.*" % start.encode(), _content(path)))
-    while todo:
-        path = todo.pop()
-        found[path] = _content(path)
-        if path.endswith(".py"):
-            loaded, pages = _references(path, (ROOT / path).read_bytes())
-            todo |= (present & loaded) - found.keys()
-            for page in {page for name in pages for page in fnmatch.filter(present, name)}:
-                found[page] = b"\n".join(CODE_BLOCK.findall((ROOT / page).read_bytes()))
-    return found
+def owners(path: str) -> list[str]:
+    return patterns().get(pattern_of(path), [])
+
+
+def counted(path: str, text: bytes) -> bytes:
+    part = next((COUNTED[one] for one in COUNTED if fnmatch.fnmatchcase(path, one)), None)
+    return part(text) if part and text else text
 
 
 def _content(path: str) -> bytes:
     file = ROOT / path
     if file.is_symlink():
-        return b"link " + os.fsencode(os.readlink(file))
-    return b"%d " % os.access(file, os.X_OK) + file.read_bytes()
+        return os.fsencode(os.readlink(file))
+    return file.read_bytes() if file.exists() else b""
 
 
-def fingerprint(suite: Suite) -> str:
-    """Return a hash of the suite's commands and inputs, or "" in a tree without Git."""
-    inputs = of(suite)
+def of(name: str) -> dict[str, bytes]:
+    """Return the content that counts, for each file that a suite's result depends on."""
+    if name in REPOSITORY:
+        return {path: _content(path) for path in files()}
+    return {path: counted(path, _content(path)) for path in files() if name in owners(path)}
+
+
+def fingerprint(name: str) -> str:
+    """Return a hash of the suite's commands and files, or "" in a tree without Git."""
+    suite = RECORDED[name]
     digest = hashlib.sha256(repr((suite.commands, suite.marks)).replace(str(ROOT), "").encode())
-    for path in sorted(inputs):
-        digest.update(os.fsencode(path) + hashlib.sha256(inputs[path]).digest())
-    return digest.hexdigest()[:16] if inputs else ""
+    for path, content in sorted(of(name).items()):
+        executable = b"%d" % os.access(ROOT / path, os.X_OK)
+        digest.update(os.fsencode(path) + executable + hashlib.sha256(content).digest())
+    return digest.hexdigest()[:16] if files() else ""
+
+
+def uncommitted() -> set[str]:
+    untracked = _paths("ls-files", "-z", "--others", "--exclude-standard")
+    return untracked | _paths("diff", "-z", "--name-only", "--no-renames", "HEAD")
+
+
+def to_run(commit: str = "") -> dict[str, str]:
+    """Return the suites beyond `make test` that prove a commit, or else the uncommitted changes.
+
+    Each comes with one of its changed files. One owner of a shared file is enough.
+    """
+    listing = ("diff-tree", "-z", "-r", "--name-only", "--no-commit-id", commit)
+    changed = sorted(_paths(*listing) if commit else uncommitted())
+    found: dict[str, str] = {}
+    for path in sorted(changed, key=lambda path: len(owners(path))):
+        names = [name for name in owners(path) if name not in REPOSITORY]
+        if names and found.keys().isdisjoint(names):
+            before = _git("show", f"{commit}~:{path}" if commit else f"HEAD:{path}")
+            after = _git("show", f"{commit}:{path}") if commit else _content(path)
+            if counted(path, before) != counted(path, after):
+                found[names[0]] = path
+    return found

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The record of each suite's latest whole run, in tests/results.json. As a command, list the suites and their state.
+"""The record of each suite's latest whole run, in tests/results.json. As a command, list the suites, and what to run.
 
     python -m tests.results
 
@@ -19,11 +19,11 @@ import time
 from typing import Any
 
 from tests import inputs
-from tests.suites import EXTENDED, RECORDED, RELEASE, ROOT
+from tests.suites import EXTENDED, OTHERS, RELEASE, ROOT, SERVER
 
 PATH = ROOT / inputs.RECORD
-# Minutes on two cores, for all of the release's suites in sequence and for each of them.
-BUDGET, SUITE_BUDGET = 390, 100
+# The suites that a release must pass, with their minutes in sequence on two idle cores.
+BUDGETS = {"For a new build of the server": (SERVER, 80), "For each release": (RELEASE, 180)}
 
 
 def read() -> dict[str, dict[str, Any]]:
@@ -58,36 +58,52 @@ def state(name: str) -> str:
         return "has not run"
     if not entry["passed"]:
         return "failed"
-    return "passed" if entry["inputs"] == inputs.fingerprint(RECORDED[name]) else "inputs changed"
+    return "passed" if entry["inputs"] == inputs.fingerprint(name) else "inputs changed"
 
 
 def release() -> list[str]:
-    return list(RELEASE)
+    """Return the release's suites that have not passed on today's inputs. The server is first."""
+    return [name for name in SERVER | RELEASE if state(name) != "passed"]
 
 
-def extended() -> list[str]:
-    """Return the other suites. The one that has waited longest is first, so that they take turns."""
+def others() -> list[str]:
+    """Return the other suites: first those that are due, and then the one that has waited longest."""
     record = read()
-    return sorted(EXTENDED, key=lambda name: record.get(name, {}).get("ended", ""))
+    return sorted(
+        OTHERS | EXTENDED,
+        key=lambda name: (state(name) == "passed", record.get(name, {}).get("ended", "")),
+    )
+
+
+def table(title: str, names: list[str]) -> float:
+    """Print the state of each suite. Return their recorded minutes."""
+    minutes = {name: entry["seconds"] / 60 for name, entry in read().items() if entry["passed"]}
+    print(f"{title:<46}minutes")
+    for name in names:
+        took = f"{minutes[name]:.0f}" if name in minutes else ""
+        print(f"  {name:<28}{state(name):<16}{took:>7}".rstrip())
+    return sum(minutes.get(name, 0) for name in names)
+
+
+def advice() -> str:
+    """Name the tests of the uncommitted changes, or else of the last commit."""
+    commit = "" if inputs.uncommitted() else "HEAD"
+    lines = [f"To prove {'the last commit' if commit else 'your changes'}, run:", "  make test"]
+    lines += [
+        f"  make test-nightly SUITES={name}  # owns {path}"
+        for name, path in inputs.to_run(commit).items()
+        if state(name) != "passed"
+    ]
+    return "\n".join(lines)
 
 
 def main() -> int:
-    states = {name: state(name) for name in RECORDED}
-    minutes = {name: entry["seconds"] / 60 for name, entry in read().items() if entry["passed"]}
-    for title, names in (("The release's suites", release()), ("Extended suites", extended())):
-        print(f"{title:<46}minutes")
-        for name in names:
-            took = f"{minutes[name]:.0f}" if name in minutes else ""
-            print(f"  {name:<28}{states[name]:<16}{took:>7}".rstrip())
-        print()
-    known = [minutes[name] for name in release() if name in minutes]
-    print(
-        f"{len(known)} of the release's {len(release())} suites have a time: {sum(known):.0f} minutes,"
-        f" at most {max(known, default=0):.0f} for one. The budget is {BUDGET} and {SUITE_BUDGET}."
-    )
-    pending = [name for name in release() if states[name] != "passed"]
-    if pending:
-        print(f"{len(pending)} have not passed on today's inputs. `make test-release` runs them.")
+    for title, (suites, budget) in BUDGETS.items():
+        print(f"  {f'sum (the budget is {budget})':<44}{table(title, list(suites)):>7.0f}\n")
+    table("When their files change, or in turn", others())
+    print(f"\n{advice()}")
+    if pending := release():
+        print(f"A release needs {len(pending)} more suites. `make test-release` runs them.")
     return 1 if pending else 0
 
 

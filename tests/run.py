@@ -4,23 +4,28 @@
 """Run test suites and end with the line `N passed, N failed`.
 
     python -m tests.run lint+unit modules
-    python -m tests.run --pending [release] [extended]
+    python -m tests.run --pending [release] [others]
 
 Suites run in the given order. Suites joined by a plus run in parallel, and so do the commands of one suite. A
 pytest suite counts its tests, and any other command counts as one. A failure does not stop later suites. The
 summary lists the failed tests, including those of Molecule scenarios.
 
---pending runs the suites of these groups that have not passed on today's inputs (tests/results.py).
+--pending runs the release's suites that have not passed on today's inputs, or all others in turn (tests/results.py).
+A run that needs servers waits for any other such run on this machine, because contention fails tests and inflates their times.
 """
 
 from __future__ import annotations
 
 import collections
+import errno
 import functools
+import itertools
 import os
 import re
+import socket
 import subprocess
 import sys
+import tempfile
 import time
 import xml.etree.ElementTree as ET
 from concurrent.futures import ThreadPoolExecutor
@@ -31,7 +36,7 @@ from tests import inputs, results
 from tests.suites import RECORDED, REPOSITORY, ROOT, SUITES
 
 REPORTS = ROOT / "build" / "reports"
-GROUPS = {"release": results.release, "extended": results.extended}
+GROUPS = {"release": results.release, "others": results.others}
 # With one of these variables, a suite runs fewer tests or tests something else, so its result is not recorded.
 VARIANTS = (
     "PYTEST_ADDOPTS",
@@ -94,8 +99,8 @@ def run_command(name: str, command: list[str]) -> tuple[int, list[Path]]:
 def run_suite(name: str, pending: bool) -> Outcome:
     suite, outcome = SUITES[name], Outcome()
     # Every commit outdates the suites of the whole repository. Recording each of their runs would put the record into every diff.
-    recorded = name in RECORDED and (pending or suite.inputs != REPOSITORY)
-    tested = inputs.fingerprint(suite) if recorded and not any(map(os.getenv, VARIANTS)) else ""
+    recorded = name in RECORDED and (pending or name not in REPOSITORY)
+    tested = inputs.fingerprint(name) if recorded and not any(map(os.getenv, VARIANTS)) else ""
     start = time.monotonic()
     with ThreadPoolExecutor(len(suite.commands)) as pool:
         ended = list(pool.map(functools.partial(run_command, name), suite.commands))
@@ -109,7 +114,7 @@ def run_suite(name: str, pending: bool) -> Outcome:
     outcome.row = (
         f"{name:<26} {outcome.passed:>5} passed {outcome.failed:>4} failed {seconds:>7.0f} s"
     )
-    if tested and tested == inputs.fingerprint(suite):
+    if tested and tested == inputs.fingerprint(name):
         results.write(name, tested, not outcome.failed, seconds, outcome.files)
     elif tested:
         outcome.row += "  not recorded: its inputs changed while it ran"
@@ -119,8 +124,21 @@ def run_suite(name: str, pending: bool) -> Outcome:
 def pending_suites(groups: list[str]) -> list[str]:
     """Return the suites that must run, each after the builds that it needs."""
     names = [name for group in groups for name in GROUPS[group]()]
-    names = [name for name in names if results.state(name) != "passed"]
     return list(dict.fromkeys(step for name in names for step in (*SUITES[name].needs, name)))
+
+
+def wait_for_machine(claim: socket.socket) -> None:
+    """Bind an abstract socket as a lock. It needs no file, and ends with this process."""
+    for attempt in itertools.count():
+        try:
+            claim.bind(f"\0oracle1-minio-tests-{os.stat(tempfile.gettempdir()).st_ino}")
+            return
+        except OSError as error:
+            if error.errno != errno.EADDRINUSE:
+                raise
+        if not attempt:
+            print("Waiting for another test run on this machine.", flush=True)
+        time.sleep(1)
 
 
 def main(arguments: list[str]) -> int:
@@ -135,10 +153,13 @@ def main(arguments: list[str]) -> int:
     # Argon2id.
     os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")
     done: list[Outcome] = []
-    for group in (word.split("+") for word in (pending_suites(words) if pending else words)):
-        print(f"\n=== {' and '.join(group)} ===", flush=True)
-        with ThreadPoolExecutor(len(group)) as pool:
-            done += pool.map(functools.partial(run_suite, pending=pending), group)
+    with socket.socket(socket.AF_UNIX) as claim:
+        if any(name not in REPOSITORY for word in words for name in word.split("+")):
+            wait_for_machine(claim)
+        for group in (word.split("+") for word in (pending_suites(words) if pending else words)):
+            print(f"\n=== {' and '.join(group)} ===", flush=True)
+            with ThreadPoolExecutor(len(group)) as pool:
+                done += pool.map(functools.partial(run_suite, pending=pending), group)
     lines, rows = [line for one in done for line in one.lines], [one.row for one in done]
     passed, failed = sum(one.passed for one in done), sum(one.failed for one in done)
     print("\n" + "\n".join([*lines, "", *(rows or ["All suites have passed on today's inputs."])]))

@@ -19,6 +19,7 @@ jobs:
           - upstream
           - arm64
           - modules clients
+          - modules-awx modules-maintenance
           - sso
           - alerts
           - molecule-default
@@ -33,6 +34,7 @@ jobs:
           - molecule-sites
           - molecule-offline
           - molecule-releases
+          - molecule-adopt-short molecule-topology-short molecule-sites-short molecule-rocky9-short
           - molecule-rocky9
           - molecule-ubuntu2404
           - regression-extended

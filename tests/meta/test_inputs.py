@@ -1,71 +1,96 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each change reruns the suites that it can affect, and no others."""
+"""Each file has a suite that owns it, and a change voids only that suite's result."""
 
 from __future__ import annotations
 
-import fnmatch
 import re
-from functools import cache
+import subprocess
 
 import pytest
 
-from tests import inputs
+from tests import inputs, results
 from tests.meta import repository
-from tests.suites import RECORDED, REPOSITORY
+from tests.releases import COMMITS
+from tests.suites import EXTENDED, RECORDED, SERVER
 
-LONG = {name for name, suite in RECORDED.items() if suite.inputs != REPOSITORY}
-SERVER = {name for name in LONG if re.match("server|regression|checker|upstream|arm64", name)}
-CLUSTERS = {name for name in LONG if name.startswith("molecule-")}
-# The files that only the suites of the whole repository check: lint, docs, meta, sanity and unit.
-QUICK_ONLY = """
-    *.md LICENSE patches/LICENSE docs/* changelogs/* benchmarks/* Makefile .ci/* .github/* .config/* .gitignore .yamllint
-    requirements-dev.txt execution-environment.yml patches/[0-9]* patches/versions.yml
-    tests/unit/* tests/meta/* tests/compat/* tests/sanity/* tests/resilience/* tests/config.yml tests/certify.py
-    tests/in_process.py tests/run.py tests/suites.py tests/inputs.py tests/results.py
-""".split()
+CATALOGUE = "roles/minio_cluster/files/releases.yml"
 
 
-@cache
-def of(name):
-    return inputs.of(RECORDED[name])
+def git(*arguments):
+    return subprocess.check_output(["git", *arguments], cwd=repository.ROOT, text=True).split()
 
 
-def affected(path):
-    assert (repository.ROOT / path).exists()
-    return {name for name in LONG if path in of(name)}
+def test_every_file_has_an_owner():
+    unowned = sorted(path for path in inputs.files() if not inputs.owners(path))
+    assert unowned == [], "give these files a suite in tests/owners.yml"
 
 
-def test_every_file_is_an_input_of_a_long_suite_or_known_not_to_be():
-    others = inputs.files().difference(*map(of, LONG))
-    quick = {path for pattern in QUICK_ONLY for path in fnmatch.filter(others, pattern)}
-    assert others - quick == set(), "add these files to the inputs of a suite in tests/suites.py"
+def test_every_pattern_has_a_file_and_a_suite():
+    assert inputs.patterns().keys() - set(map(inputs.pattern_of, inputs.files())) == set()
+    assert {name for names in inputs.patterns().values() for name in names} <= RECORDED.keys()
 
 
-def test_every_declared_input_exists():
-    declared = {path.partition("#")[0] for suite in RECORDED.values() for path in suite.inputs}
-    assert {path for path in declared if not (repository.ROOT / path).exists()} == set()
+def test_each_scenario_owns_its_folder():
+    for path in repository.ROOT.glob("molecule/*/molecule.yml"):
+        assert f"molecule-{path.parent.name}" in inputs.owners(
+            str(path.relative_to(repository.ROOT))
+        )
 
 
-def test_change_of_a_patch_reruns_everything():
-    assert affected("patches/current/series") == LONG
+@pytest.mark.parametrize(
+    ("path", "suites"),
+    [
+        ("roles/minio_grafana/tasks/remove.yml", ["molecule-rocky9"]),
+        ("roles/minio_server/tasks/round.yml", ["molecule-full"]),
+        ("roles/minio_server/README.md", ["docs"]),
+        ("plugins/module_utils/_node/hold.py", ["molecule-adopt-short"]),
+        ("plugins/modules/bucket.py", ["modules"]),
+        ("patches/current/series", [*SERVER, "upstream"]),
+        ("roles/a_new_role/tasks/main.yml", []),
+    ],
+)
+def test_most_specific_pattern_decides_the_owner(path, suites):
+    assert sorted(inputs.owners(path)) == sorted(suites)
 
 
-def test_change_of_nginx_or_a_module_reruns_no_test_of_the_server():
-    paths = [*repository.under("roles/minio_lb/"), *repository.under("plugins/modules/")]
-    for path in (path for path in paths if not path.endswith(".md")):
-        assert not SERVER & affected(path) and affected(path) >= CLUSTERS, path
+@pytest.mark.parametrize(
+    ("path", "start", "counts"),
+    [
+        (CATALOGUE, "    title: ", False),
+        (CATALOGUE, "      The last commit ", False),
+        (CATALOGUE, "    commit: ", True),
+        (CATALOGUE, "        golang.org/x/net: ", True),
+        ("patches/current/repair-journal/repair-journal.txt", "cause: ", False),
+        ("patches/current/repair-journal/repair-journal.txt", "replace ", True),
+        ("docs/getting_started.md", "# ", False),
+        ("docs/getting_started.md", "    ansible-playbook ", True),
+    ],
+)
+def test_prose_voids_no_result(path, start, counts):
+    text = repository.text(path)
+    changed = text.replace(f"\n{start}", f"\n{start}1", 1) if start != "# " else f"{text}More.\n"
+    assert changed != text
+    assert (inputs.counted(path, changed.encode()) != inputs.counted(path, text.encode())) == counts
 
 
-@pytest.mark.parametrize("page", ["README.md", "docs/getting_started.md", "docs/applications.md"])
-def test_only_the_examples_of_a_page_are_inputs(page):
-    prose = re.findall(r"^[A-Z][a-z]+ [a-z ]{20,}", repository.text(page), re.M)
-    assert prose and affected(page) and not SERVER & affected(page)
-    for name in affected(page):
-        assert [line for line in prose if line.encode() in of(name)[page]] == []
+# A shallow clone lacks this history.
+@pytest.mark.nightly
+def test_most_fixes_of_a_release_need_one_suite_at_most_beside_make_test():
+    product = ("roles", "plugins", "playbooks", "patches/current")
+    fixes = git("log", "--no-merges", "--format=%h", "-30", COMMITS["1.4.0"], "--", *product)
+    assert sum(len(inputs.to_run(commit)) <= 1 for commit in fixes) >= 20
 
 
-def test_of_the_shared_variables_only_the_release_is_an_input_of_the_server():
-    content = b"".join(text for path, text in of("regression").items() if "defaults" in path)
-    assert b"minio_release: RELEASE." in content and b"minio_lb_port" not in content
+def test_record_was_committed_together_with_work():
+    files = git("log", "-1", "--format=", "--name-only", "--full-diff", "--", inputs.RECORD)
+    assert files != [inputs.RECORD], "amend the commit of the work, or wait for the next one"
+
+
+def test_manual_lists_exactly_the_extended_suites_that_have_not_passed():
+    listed = set(re.findall(r"`([\w-]+)`", repository.text("docs/untested.md"))) & EXTENDED.keys()
+    passed = {name for name, entry in results.read().items() if entry["passed"]}
+    assert listed == EXTENDED.keys() - passed, (
+        "update docs/untested.md, and the pages that claim it"
+    )

@@ -15,11 +15,19 @@ import sys
 import pytest
 
 from tests.support import ROOT
+from tests.support.waiting import eventually
 
 SUITES = """
+REPOSITORY, SERVER, EXTENDED = {}, {}, {}
 RELEASE = {f"molecule-{name}": scenario(name) for name in ("one", "two", "three")}
-EXTENDED = {f"molecule-{name}": scenario(name) for name in ("four", "five")}
-SUITES = RECORDED = RELEASE | EXTENDED
+OTHERS = {f"molecule-{name}": scenario(name) for name in ("four", "five")}
+SUITES = RECORDED = RELEASE | OTHERS
+"""
+OWNERS = """
+molecule-one: [molecule/one/*, docs/guide.md, roles/shared.yml]
+molecule-two: [roles/shared.yml]
+molecule-three: [roles/*]
+molecule-five: [roles/five.yml]
 """
 # Stands in for Molecule: logs the scenario's name, then runs the shell command in the variable of that name.
 MOLECULE = '#!/bin/sh\necho "$3" >> build/ran\neval "$(printenv "$3")"\n'
@@ -34,12 +42,8 @@ def fixture_checkout(tmp_path):
         shutil.copy(ROOT / f"tests/{name}.py", tmp_path / "tests")
     with (tmp_path / "tests/suites.py").open("a") as file:
         file.write(SUITES)
-    (tmp_path / "roles/main.yml").touch()
-    (tmp_path / "molecule/one/test_one.py").write_text(
-        'from tests import helper\nPAGE = "docs/guide.md"\n'
-    )
-    (tmp_path / "tests/helper.py").write_text("from . import deeper\n")
-    (tmp_path / "tests/deeper.py").touch()
+    (tmp_path / "tests/owners.yml").write_text(OWNERS)
+    (tmp_path / "molecule/one/test_one.py").touch()
     (tmp_path / "docs/guide.md").write_text("Run this:\n\n    make\n")
     (tmp_path / ".gitignore").write_text("build\n__pycache__\n")
     (tmp_path / "build/molecule").write_text(MOLECULE)
@@ -54,7 +58,7 @@ def run(checkout, *arguments, **variables):
     done = subprocess.run(
         [sys.executable, "-m", "tests.run", *(arguments or ["--pending", "release"])],
         cwd=checkout,
-        env={"PATH": f"{checkout}/build:{os.environ['PATH']}", **variables},
+        env={"PATH": f"{checkout}/build:{os.environ['PATH']}", "TMPDIR": checkout, **variables},
         # A job in the background ignores SIGINT, and so would the runner.
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
         check=False,
@@ -81,7 +85,7 @@ def test_run_resumes_at_the_interrupted_suite(checkout, name, code):
 
 def test_status_fails_until_the_releases_suites_have_passed_on_todays_inputs(checkout):
     run(checkout, "molecule-one", "molecule-two", two="false")
-    (checkout / "tests/deeper.py").write_text("changed = True")
+    (checkout / "molecule/one/test_one.py").write_text("changed = True")
     code, said = status(checkout)
     assert code == 1
     for line in ("one inputs changed", "two failed", "three has not run"):
@@ -99,13 +103,10 @@ def test_later_failure_overrides_a_pass(checkout):
 @pytest.mark.parametrize(
     ("path", "text", "repeated"),
     [
-        ("roles/main.yml", "changed", SCENARIOS),
-        ("roles/untracked.yml", "", SCENARIOS),
-        ("roles/README.md", "Prose.", []),
-        ("molecule/one/vars.yml", "", ["one"]),
-        ("molecule/conftest.py", "", ["one"]),
-        ("tests/deeper.py", "changed = True", ["one"]),
-        ("tests/unused.py", "", []),
+        ("roles/main.yml", "", ["three"]),
+        ("roles/shared.yml", "", ["one", "two"]),
+        ("molecule/one/test_one.py", "changed = True", ["one"]),
+        ("tests/other.py", "", []),
         ("docs/guide.md", "Run that:\n\n    make\n\nMore prose.\n", []),
         ("docs/guide.md", "Run this:\n\n    make all\n", ["one"]),
         ("docs/guide.md", "Run this:\n\n    make\n\n```sh\nls\n```\n", ["one"]),
@@ -118,13 +119,42 @@ def test_change_repeats_the_suites_that_depend_on_it(checkout, path, text, repea
     assert run(checkout) == (0, repeated)
 
 
+def git(checkout, *arguments):
+    user = ["-c", "user.name=test", "-c", "user.email=test@example.com"]
+    subprocess.run(["git", "-C", checkout, *user, *arguments], check=True)
+
+
+def commit(checkout):
+    git(checkout, "add", ".")
+    git(checkout, "commit", "-qm", "Test")
+
+
 def test_record_is_valid_in_a_clone_at_another_path(checkout, tmp_path_factory):
     run(checkout)
-    clone = tmp_path_factory.mktemp("other") / "clone"
-    git = ["git", "-C", checkout, "-c", "user.name=test", "-c", "user.email=test@example.com"]
-    for arguments in (["add", "."], ["commit", "-qm", "Test"], ["clone", "-q", ".", clone]):
-        subprocess.run([*git, *arguments], check=True)
+    commit(checkout)
+    git(checkout, "clone", "-q", ".", clone := tmp_path_factory.mktemp("other") / "clone")
     assert status(clone)[0] == 0
+
+
+def test_status_names_the_suite_that_proves_a_change_until_it_has_passed(checkout):
+    commit(checkout)
+    (checkout / "roles/shared.yml").write_text("changed")
+    advice = (
+        "run: make test make test-nightly SUITES=molecule-one # owns roles/shared.yml A release"
+    )
+    assert f"your changes, {advice}" in status(checkout)[1]
+    commit(checkout)
+    assert f"the last commit, {advice}" in status(checkout)[1]
+    run(checkout, "molecule-one")
+    assert "run: make test A release" in status(checkout)[1]
+
+
+def test_second_run_waits_for_the_first(checkout):
+    second = f"{sys.executable} -m tests.run molecule-two > build/second &"
+    wait = "until grep -q Waiting build/second; do sleep 0.1; done; echo done >> build/ran"
+    run(checkout, "molecule-one", one=f"{second} {wait}")
+    assert eventually(lambda: "1 passed" in (checkout / "build/second").read_text(), 60)
+    assert (checkout / "build/ran").read_text().split() == ["one", "done", "two"]
 
 
 def test_tree_without_git_has_no_passed_suite(checkout):
@@ -133,10 +163,14 @@ def test_tree_without_git_has_no_passed_suite(checkout):
     assert run(checkout) == (0, SCENARIOS)
 
 
-def test_extended_suite_that_has_waited_longest_runs_first(checkout):
+def test_other_suites_run_first_if_their_files_have_changed_and_else_in_turn(checkout):
     run(checkout, "molecule-four")
-    (checkout / "roles/main.yml").write_text("changed")
-    assert run(checkout, "--pending", "extended") == (0, ["five", "four"])
+    assert run(checkout, "--pending", "others") == (0, ["five", "four"])
+    record = json.loads((checkout / "tests/results.json").read_text())
+    record["molecule-four"]["ended"] = "2000"
+    (checkout / "tests/results.json").write_text(json.dumps(record))
+    (checkout / "roles/five.yml").touch()
+    assert run(checkout, "--pending", "others") == (0, ["five", "four"])
 
 
 def test_suite_is_not_recorded_if_its_inputs_change_while_it_runs(checkout):
