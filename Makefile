@@ -100,6 +100,6 @@ venv:
 lab: venv  ## Install what Molecule needs: .venv, Docker and some packages
 	@$(PYTHON3) lab/bootstrap.py host gcc libc6-dev gpg gpg-agent patch
 
-# Only the nightly tests need these emulators and the browser.
+# Only the nightly tests need these emulators and the browser. Ubuntu's package would replace a working Chromium with a confined snap.
 tools: lab
-	@$(PYTHON3) lab/bootstrap.py host qemu-user-static qemu-system-$(if $(filter x86%,$(shell uname -m)),x86,arm) binfmt-support arch-test chromium
+	@$(PYTHON3) lab/bootstrap.py host qemu-user-static qemu-system-$(if $(filter x86%,$(shell uname -m)),x86,arm) binfmt-support arch-test $(if $(shell command -v chromium),,chromium)

@@ -67,11 +67,11 @@ def release() -> list[str]:
 
 
 def others() -> list[str]:
-    """Return the other suites: first those that are due, and then the one that has waited longest."""
-    record = read()
+    """Return the other suites: first the changed and failed ones, then the longest waiting."""
+    record, can_wait = read(), ("passed", "has not run")
     return sorted(
         OTHERS | EXTENDED,
-        key=lambda name: (state(name) == "passed", record.get(name, {}).get("ended", "")),
+        key=lambda name: (state(name) in can_wait, record.get(name, {}).get("ended", "")),
     )
 
 
