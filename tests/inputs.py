@@ -109,24 +109,28 @@ def fingerprint(name: str) -> str:
     return digest.hexdigest()[:16] if files() else ""
 
 
-def uncommitted() -> set[str]:
-    untracked = _paths("ls-files", "-z", "--others", "--exclude-standard")
-    return untracked | _paths("diff", "-z", "--name-only", "--no-renames", "HEAD")
+def base() -> str:
+    """Return the commit before your work: where the branch left its remote, or else the last but one."""
+    head = _git("rev-parse", "HEAD")
+    forks = (_git("merge-base", "HEAD", remote) for remote in ("@{upstream}", "origin/HEAD"))
+    found = next((fork for fork in forks if fork not in (b"", head)), b"")
+    return (found or _git("rev-parse", "--quiet", "--verify", "HEAD~")).decode()[:8]
 
 
-def to_run(commit: str = "") -> dict[str, str]:
-    """Return the suites beyond `make test` that prove a commit, or else the uncommitted changes.
+def to_run(since: str, commit: str = "") -> dict[str, str]:
+    """Return the suites beyond `make test` that prove the changes up to a commit or the work tree.
 
     Each comes with one of its changed files. One owner of a shared file is enough.
     """
-    listing = ("diff-tree", "-z", "-r", "--name-only", "--no-commit-id", commit)
-    changed = sorted(_paths(*listing) if commit else uncommitted())
+    changed = _paths("diff", "-z", "--name-only", "--no-renames", since, *filter(None, [commit]))
+    changed |= set() if commit else _paths("ls-files", "-z", "--others", "--exclude-standard")
     found: dict[str, str] = {}
-    for path in sorted(changed, key=lambda path: len(owners(path))):
-        names = [name for name in owners(path) if name not in REPOSITORY]
+    for path in sorted(changed, key=lambda path: (len(owners(path)), path)):
+        names = [name for name in owners(path) if name not in (*REPOSITORY, "molecule-default")]
         if names and found.keys().isdisjoint(names):
-            before = _git("show", f"{commit}~:{path}" if commit else f"HEAD:{path}")
+            before = _git("show", f"{since}:{path}")
             after = _git("show", f"{commit}:{path}") if commit else _content(path)
-            if counted(path, before) != counted(path, after):
+            # Equal content means another mode, or a new, empty file.
+            if before == after or counted(path, before) != counted(path, after):
                 found[names[0]] = path
     return found

@@ -4,7 +4,7 @@
 # Suites that list the same pattern share its files. The first of them proves a change, and the others follow before a release or in turn.
 
 # These suites check the whole repository. `make test` is enough for the files that they own.
-lint: [.ci/*, .config/*, .gitignore, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*]
+lint: [.ci/*, .config/*, .gitignore, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*, tests/certify.py]
 docs: ["*.md", "*LICENSE", docs/*]
 meta:
   - "{.github,meta,tests/meta,tests/compat}/*"
@@ -15,7 +15,7 @@ meta:
 sanity: [plugins/doc_fragments/*, "plugins/filter/*.yml", tests/sanity/*, tests/config.yml]
 unit:
   - tests/unit/*
-  - tests/{__init__,certify,in_process,inputs,results,run,suites}.py
+  - tests/{__init__,in_process,inputs,results,run,suites}.py
   - tests/owners.yml
   - roles/minio_cluster/files/{certified,former}.yml
   - plugins/plugin_utils/{_common,_output,_preflight}/*
@@ -28,7 +28,7 @@ regression:
   - &catalogue roles/minio_cluster/files/releases.yml
   - tests/server/{__init__.py,regression/*}
   - tests/{binaries.py,support/*}
-server: [*patches, *catalogue, patches/tools/__main__.py]
+server: [*patches, *catalogue, "patches/current/*_test.go", patches/tools/__main__.py]
 checker: [*patches, *catalogue, tests/server/checker/*]
 arm64: [*patches, *catalogue, tests/server/arm64/*]
 upstream: [*patches, *catalogue, tests/server/upstream/*]
@@ -41,9 +41,10 @@ modules:
   - roles/minio_{backup/files,configure,lb/templates/nginx,report}/*
   - roles/minio_lb/{files/minio_lb_acme.py,files/rules.yml,templates/nginx.conf.j2}
   - roles/minio_grafana/files/*
-  - roles/minio_operations/tasks/{heal,heal_unpatched,rewind}.yml
+  - roles/minio_operations/tasks/{heal,heal_unpatched,pools/refuse_expiry,resync,rewind}.yml
+  - plugins/module_utils/_facts/{acme,drive_speed}.py
   - roles/minio_operations/{defaults/main/healing,defaults/main/rewind,vars/main/healing}.yml
-  - playbooks/{configure,credentials,heal,report,rewind,status}.yml
+  - playbooks/{configure,credentials,heal,report,resync,rewind,status}.yml
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
   - docs/{backup,buckets,configuration,load_balancer,replication,security}.md
@@ -61,7 +62,7 @@ alerts:
 clients: [tests/clients/*, "docs/{applications,notifications}.md"]
 sso: [tests/sso/*, docs/sign_on.md, plugins/module_utils/_resources/identity.py, "tests/support/{ldap,oidc}.py"]
 
-molecule-default: [molecule/default/*, roles/minio_preflight/*, "playbooks/{preflight,verify}.yml", plugins/lookup/preflight_options.py]
+molecule-default: [molecule/default/*, molecule/shared/converge.yml, roles/minio_preflight/*, "playbooks/{preflight,verify}.yml", plugins/lookup/preflight_options.py]
 # The code that all playbooks share.
 molecule-full:
   - roles/minio_{backup,cluster,grafana,host,lb,prometheus,server,tls,watchdog}/*
@@ -103,13 +104,13 @@ molecule-topology-short:
   - tests/support/scenario/growth.py
 molecule-sites:
   - &sites molecule/sites/*
-  - playbooks/{failback,failover,rebuild,resync}.yml
-  - "{roles/minio_operations/tasks/resync.yml,docs/backup.md,docs/replication.md}"
+  - playbooks/{failback,failover,rebuild}.yml
+  - docs/{backup,replication}.md
 molecule-sites-short:
   - *sites
   - "{playbooks/compare.yml,playbooks/retrieve.yml,inventories/backup/*,docs/object_backup.md}"
   - roles/minio_operations/{tasks/recovery.yml,tasks/recovery/*,defaults/main/recovery.yml}
-molecule-rocky9-short: ["lab/lookalikes/*", "roles/minio_{lb/tasks/selinux,prometheus/tasks/archives}.yml"]
+molecule-rocky9-short: [lab/lookalikes/*, roles/minio_prometheus/tasks/archives.yml, molecule/shared/archives.yml]
 molecule-rocky9: [roles/minio_grafana/tasks/remove.yml, molecule/shared/tests/test_95_life.py]
 molecule-ubuntu2404:
   - "{playbooks/_refresh.yml,roles/minio_host/tasks/refresh.yml,roles/minio_lb/files/needrestart.conf}"
@@ -118,6 +119,7 @@ molecule-ubuntu2404:
 molecule-changes:
   - molecule/changes/*
   - playbooks/{_leave,start,stop}.yml
+  - roles/minio_server/tasks/{degraded,report_pending}.yml
   - roles/minio_*/tasks/leave*.yml
   - roles/minio_preflight/tasks/{lock,members,survey}.yml
   - plugins/{plugin_utils/_topology/members,plugin_utils/_monitoring/silences,action/run_lock,modules/run_lock}.py
@@ -127,14 +129,16 @@ molecule-operations:
   - playbooks/{drift.yml,migrate_to_silo.yml,rotate_*.yml,callback_plugins/*}
   - roles/minio_operations/{tasks/accounts.yml,tasks/migrate.yml,defaults/main/accounts.yml}
 molecule-ordinary:
-  - "{molecule/ordinary/*,tests/support/scenario/project.py,plugins/plugin_utils/_network/*}"
+  - "{molecule/ordinary/*,tests/support/scenario/project.py,plugins/plugin_utils/_network/*,plugins/module_utils/_facts/firewalld.py}"
   - roles/minio_host/{tasks/firewalld.yml,tasks/ufw.yml,templates/firewalld.xml.j2}
 molecule-debian13: [molecule/debian13/*, roles/minio_host/tasks/vpn.yml, plugins/plugin_utils/_network/vpn.py, molecule/shared/tests/test_26_vpn.py]
 molecule-single: [molecule/single/*, docs/single_host.md]
 molecule-offline: [molecule/offline/*, lab/bundle.py]
 
 # The extended suites mostly take turns. A suite that is not listed owns no file.
-regression-extended: [patches/versions.yml, tests/support/integrity.py, tests/server/regression/test_released_builds.py]
+regression-extended:
+  - "{patches/versions.yml,plugins/module_utils/_release/go.py}"
+  - tests/{support/integrity,server/regression/test_released_builds}.py
 modules-extended: [inventories/demo/*, "lab/demo.{json,py}", tests/modules/test_demo.py]
-molecule-vm: [molecule/vm/*, lab/machines.py]
+molecule-vm: [molecule/vm/*, roles/minio_lb/tasks/selinux.yml, lab/machines.py]
 molecule-arm64: [molecule/arm64/*]

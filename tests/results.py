@@ -86,15 +86,17 @@ def table(title: str, names: list[str]) -> float:
 
 
 def advice() -> str:
-    """Name the tests of the uncommitted changes, or else of the last commit."""
-    commit = "" if inputs.uncommitted() else "HEAD"
-    lines = [f"To prove {'the last commit' if commit else 'your changes'}, run:", "  make test"]
+    """Name the tests that prove the work on this branch."""
+    if not (since := inputs.base()):
+        return "Git has no history here. Run `make test`, and the suites whose inputs have changed."
+    lines = [f"To prove the changes since {since}, run:", "  make test"]
     lines += [
         f"  make test-nightly SUITES={name}  # owns {path}"
-        for name, path in inputs.to_run(commit).items()
+        for name, path in inputs.to_run(since).items()
         if state(name) != "passed"
     ]
-    return "\n".join(lines)
+    unowned = sorted(path for path in inputs.files() if not inputs.owners(path))
+    return "\n".join(lines + [f"Give {path} a suite in tests/owners.yml." for path in unowned])
 
 
 def main() -> int:

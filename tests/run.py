@@ -26,6 +26,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import xml.etree.ElementTree as ET
 from concurrent.futures import ThreadPoolExecutor
@@ -43,11 +44,15 @@ VARIANTS = (
     "UPSTREAM_TESTS",
     "MODEL_SEED",
     "MOLECULE_IMAGE",
+    "MOLECULE_GRAFANA_APT",
     "ANSIBLE_SKIP_TAGS",
     "MINIO_BINARY",
     "MINIO_UNPATCHED_BINARY",
     "MC_BINARY",
 )
+# The lock of the machine. The suites' commands inherit it, so that it lasts if only the runner is killed.
+CLAIM = socket.socket(socket.AF_UNIX)
+INTERRUPTED = threading.Event()
 
 
 @dataclass
@@ -91,6 +96,7 @@ def run_command(name: str, command: list[str]) -> tuple[int, list[Path]]:
         + [f"--junitxml={reports[0]}"] * (command[0] == "pytest"),
         cwd=ROOT,
         env={**os.environ, "PYTEST_ADDOPTS": options},
+        pass_fds=[CLAIM.fileno()],
         check=False,
     )
     return done.returncode, [path for path in reports if path.exists()]
@@ -105,6 +111,9 @@ def run_suite(name: str, pending: bool) -> Outcome:
     with ThreadPoolExecutor(len(suite.commands)) as pool:
         ended = list(pool.map(functools.partial(run_command, name), suite.commands))
     seconds = time.monotonic() - start
+    # Ctrl-C also reaches the commands, which may end before this process has noticed it.
+    if INTERRUPTED.wait(0.5 * any(status for status, _reports in ended)):
+        return outcome
     for status, reports in ended:
         for report in reports:
             read_report(report, outcome)
@@ -127,11 +136,11 @@ def pending_suites(groups: list[str]) -> list[str]:
     return list(dict.fromkeys(step for name in names for step in (*SUITES[name].needs, name)))
 
 
-def wait_for_machine(claim: socket.socket) -> None:
-    """Bind an abstract socket as a lock. It needs no file, and ends with this process."""
+def wait_for_machine() -> None:
+    """Bind an abstract socket as a lock. It needs no file, and ends with its processes."""
     for attempt in itertools.count():
         try:
-            claim.bind(f"\0oracle1-minio-tests-{os.stat(tempfile.gettempdir()).st_ino}")
+            CLAIM.bind(f"\0oracle1-minio-tests-{os.stat(tempfile.gettempdir()).st_ino}")
             return
         except OSError as error:
             if error.errno != errno.EADDRINUSE:
@@ -153,13 +162,16 @@ def main(arguments: list[str]) -> int:
     # Argon2id.
     os.environ.setdefault("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")
     done: list[Outcome] = []
-    with socket.socket(socket.AF_UNIX) as claim:
-        if any(name not in REPOSITORY for word in words for name in word.split("+")):
-            wait_for_machine(claim)
-        for group in (word.split("+") for word in (pending_suites(words) if pending else words)):
-            print(f"\n=== {' and '.join(group)} ===", flush=True)
-            with ThreadPoolExecutor(len(group)) as pool:
+    if any(name not in REPOSITORY for word in words for name in word.split("+")):
+        wait_for_machine()
+    for group in (word.split("+") for word in (pending_suites(words) if pending else words)):
+        print(f"\n=== {' and '.join(group)} ===", flush=True)
+        with ThreadPoolExecutor(len(group)) as pool:
+            try:
                 done += pool.map(functools.partial(run_suite, pending=pending), group)
+            except KeyboardInterrupt:
+                INTERRUPTED.set()
+                raise
     lines, rows = [line for one in done for line in one.lines], [one.row for one in done]
     passed, failed = sum(one.passed for one in done), sum(one.failed for one in done)
     print("\n" + "\n".join([*lines, "", *(rows or ["All suites have passed on today's inputs."])]))

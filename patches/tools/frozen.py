@@ -92,14 +92,21 @@ def save(current: Path, new: Path) -> None:
     for folder in reversed(sets):
         own = [file for file in listed[folder] if file.is_relative_to(folder)]
         for part in [part for file in own for part in _parts(file)]:
-            source, next_form = patches.stored(part), new / part.relative_to(folder)
+            source, changed = patches.stored(part), new / part.relative_to(folder)
             if source.is_relative_to(current) and not (
-                next_form.exists() and filecmp.cmp(source, next_form, shallow=False)
+                changed.exists() and filecmp.cmp(source, changed, shallow=False)
             ):
                 write(part, source.read_text(encoding="utf-8"))
     for folder, frozen in sets.items():
         if listed[folder] != frozen.files:
             write_series(folder, dataclasses.replace(frozen, files=listed[folder]))
+
+
+def redundant(folder: Path) -> list[Path]:
+    """Return the files of the frozen sets that equal their next form, as after a revert."""
+    files = (path for one in patches.frozen_sets(folder) for path in one.glob("*/**/*"))
+    forms = {path: patches.next_form(path) for path in files if path.is_file()}
+    return [path for path, form in forms.items() if form != path and filecmp.cmp(path, form, False)]
 
 
 def require_unchanged(recorded: dict[str, dict[str, str]]) -> None:

@@ -48,6 +48,7 @@ def test_each_scenario_owns_its_folder():
         ("plugins/module_utils/_node/hold.py", ["molecule-adopt-short"]),
         ("plugins/modules/bucket.py", ["modules"]),
         ("patches/current/series", [*SERVER, "upstream"]),
+        ("patches/current/verified-moves/cmd/erasure-pool-mover_test.go", ["server"]),
         ("roles/a_new_role/tasks/main.yml", []),
     ],
 )
@@ -80,7 +81,7 @@ def test_prose_voids_no_result(path, start, counts):
 def test_most_fixes_of_a_release_need_one_suite_at_most_beside_make_test():
     product = ("roles", "plugins", "playbooks", "patches/current")
     fixes = git("log", "--no-merges", "--format=%h", "-30", COMMITS["1.4.0"], "--", *product)
-    assert sum(len(inputs.to_run(commit)) <= 1 for commit in fixes) >= 20
+    assert sum(len(inputs.to_run(f"{commit}~", commit)) <= 1 for commit in fixes) >= 20
 
 
 def test_record_was_committed_together_with_work():

@@ -51,6 +51,7 @@ def from_suite(package: str, suite: str) -> Path:
     target = CACHE / f"{package}-{suite}"
     script = """
         mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -1)
+        mirror=${mirror:-http://deb.debian.org/debian}  # On Ubuntu.
         echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $1 main" > list
         own="-qq -o Dir::Etc::sourcelist=$PWD/list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$PWD/lists -o Dir::Cache=$PWD"
         apt-get $own update; apt-get $own download "$0/$1"; dpkg -x "$0"_*.deb new; mv new root

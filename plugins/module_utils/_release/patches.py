@@ -83,8 +83,13 @@ def frozen_sets(folder: Path) -> list[Path]:
 
 def stored(path: Path) -> Path:
     """Locate a file of a frozen set, which keeps only what differs from the next newer form."""
+    return path if os.path.exists(path) else next_form(path)
+
+
+def next_form(path: Path) -> Path:
+    """Return a frozen set's file in the next newer set that has it, or else `path`."""
     own = next((folder for folder in path.parents if _SET.fullmatch(folder.name)), None)
-    if own is None or os.path.exists(path) or own not in (sets := frozen_sets(own.parent)):
+    if own is None or own not in (sets := frozen_sets(own.parent)):
         return path
     newer = [*sets[sets.index(own) + 1 :], own.with_name("current")]
     return next(filter(Path.exists, (folder / path.relative_to(own) for folder in newer)), path)

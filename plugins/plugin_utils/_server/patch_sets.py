@@ -104,6 +104,7 @@ def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> tuple[Path,
 
 def _at(release: str, path: Path) -> PatchSet | None:
     """Resolve a user's path. A frozen set's folder also has the patches that it only lists."""
+    path = path.resolve() if path.is_symlink() and path.is_dir() else path
     for folder in (path, path.parent, path.parent.parent):
         series = folder / "series"
         # Users' folders can have a file of that name, too.
@@ -119,7 +120,13 @@ def _at(release: str, path: Path) -> PatchSet | None:
                 return PatchSet(release, files, frozen.pins if frozen.release == release else {})
     if not path.exists():
         return None
-    return PatchSet(release, tuple(sorted(path.glob("*.txt"))) if path.is_dir() else (path,))
+    files = tuple(sorted(path.glob("*.txt"))) if path.is_dir() else (path,)
+    if not files and any(path.rglob("*.go")):
+        raise ReleaseError(
+            f"minio_release_corrections: {path} has Go files, but no patch file (*.txt). A frozen "
+            "set's folder is complete only in its place, so name its path in the collection"
+        )
+    return PatchSet(release, files)
 
 
 def chosen(release: str, wanted: Sequence[str]) -> PatchSet:

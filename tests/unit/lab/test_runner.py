@@ -15,7 +15,6 @@ import sys
 import pytest
 
 from tests.support import ROOT
-from tests.support.waiting import eventually
 
 SUITES = """
 REPOSITORY, SERVER, EXTENDED = {}, {}, {}
@@ -52,12 +51,13 @@ def fixture_checkout(tmp_path):
     return tmp_path
 
 
-def run(checkout, *arguments, **variables):
+def run(checkout, *arguments, output=None, **variables):
     """Run the suites, by default the release's pending ones. Return the exit status and the scenarios that started."""
     (checkout / "build/ran").write_text("")
     done = subprocess.run(
         [sys.executable, "-m", "tests.run", *(arguments or ["--pending", "release"])],
         cwd=checkout,
+        stdout=output,
         env={"PATH": f"{checkout}/build:{os.environ['PATH']}", "TMPDIR": checkout, **variables},
         # A job in the background ignores SIGINT, and so would the runner.
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
@@ -136,25 +136,38 @@ def test_record_is_valid_in_a_clone_at_another_path(checkout, tmp_path_factory):
     assert status(clone)[0] == 0
 
 
-def test_status_names_the_suite_that_proves_a_change_until_it_has_passed(checkout):
+def test_status_names_the_suite_that_proves_a_branch_until_it_has_passed(
+    checkout, tmp_path_factory
+):
     commit(checkout)
-    (checkout / "roles/shared.yml").write_text("changed")
-    advice = (
-        "run: make test make test-nightly SUITES=molecule-one # owns roles/shared.yml A release"
+    assert "Git has no history here" in status(checkout)[1]
+    git(checkout, "clone", "-q", ".", clone := tmp_path_factory.mktemp("other") / "clone")
+    shutil.copytree(checkout / "build", clone / "build")
+    (clone / "roles").mkdir()
+    for path in ("roles/shared.yml", "docs/other.md"):
+        (clone / path).write_text("changed")
+        commit(clone)
+    (clone / "notes.txt").touch()
+    said = status(clone)[1]
+    assert (
+        "run: make test make test-nightly SUITES=molecule-one # owns roles/shared.yml Give" in said
     )
-    assert f"your changes, {advice}" in status(checkout)[1]
-    commit(checkout)
-    assert f"the last commit, {advice}" in status(checkout)[1]
-    run(checkout, "molecule-one")
-    assert "run: make test A release" in status(checkout)[1]
+    assert "Give notes.txt a suite" in said
+    run(clone, "molecule-one")
+    assert "run: make test Give" in status(clone)[1]
 
 
-def test_second_run_waits_for_the_first(checkout):
-    second = f"{sys.executable} -m tests.run molecule-two > build/second &"
-    wait = "until grep -q Waiting build/second; do sleep 0.1; done; echo done >> build/ran"
-    run(checkout, "molecule-one", one=f"{second} {wait}")
-    assert eventually(lambda: "1 passed" in (checkout / "build/second").read_text(), 60)
-    assert (checkout / "build/ran").read_text().split() == ["one", "done", "two"]
+def test_second_run_waits_for_the_suite_of_a_killed_runner(checkout):
+    wait = "until grep -qs Waiting build/second; do sleep 0.1; done; echo done >> build/ran"
+    assert run(checkout, "molecule-one", one=f"kill $PPID; {wait}") == (-15, ["one"])
+    with (checkout / "build/second").open("w") as output:
+        assert run(checkout, "molecule-two", output=output) == (0, ["done", "two"])
+
+
+def test_interrupted_run_keeps_the_last_result(checkout):
+    run(checkout)
+    assert run(checkout, "molecule-one", one="kill -INT $PPID $$")[0] == 130
+    assert status(checkout)[0] == 0
 
 
 def test_tree_without_git_has_no_passed_suite(checkout):

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-import collections
 import copy
+import shutil
 
 import pytest
 
@@ -41,10 +41,17 @@ def test_frozen_sets_hold_only_the_patches_that_they_list():
     assert set(PATCHES.glob("[0-9]*/**/*.txt")) <= listed
 
 
-def test_no_file_is_stored_twice():
-    files = [path for path in PATCHES.glob("*/**/*") if path.suffix in (".go", ".txt")]
-    contents = collections.Counter(path.read_bytes() for path in files)
-    assert [path for path in files if contents[path.read_bytes()] > 1] == []
+def test_frozen_sets_keep_only_the_files_that_differ():
+    assert frozen.redundant(PATCHES) == [], "delete these files"
+
+
+def test_incomplete_copy_of_a_frozen_patch_is_rejected_and_a_link_works(tmp_path):
+    folder = PATCHES / "1.3.0/locks-guard-removals"
+    (tmp_path / "link").symlink_to(folder)
+    assert installed(corrections=[f"{tmp_path}/link"]) == installed(corrections=[str(folder)])
+    shutil.copytree(folder, tmp_path / "copy", ignore=shutil.ignore_patterns("*.txt"))
+    with pytest.raises(ReleaseError, match="has Go files, but no patch file"):
+        installed(corrections=[f"{tmp_path}/copy"])
 
 
 def test_downgrade_of_the_frozen_sets_stays_allowed():

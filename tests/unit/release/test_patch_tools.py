@@ -175,6 +175,14 @@ def test_each_released_state_of_a_patch_is_saved_once(tree):
     assert saved(tree) == GO | {"1.11.0/ask/ask.go"}
 
 
+def test_saved_file_goes_when_its_change_is_reverted(tree):
+    unchanged, released = freeze(tree, "1.9.0"), (tree.current / "ask/ask.go").read_text()
+    for text in ("package second\n", released):
+        commit(tree, "fixup! ask", ask=text)
+        exported(tree)
+    assert unchanged() and saved(tree) == set()
+
+
 def test_file_that_two_saved_forms_share_is_saved_once_when_it_changes(tree):
     sets = []
     for version, word in (("1.9.0", "allowed"), ("1.10.0", "wanted")):
