@@ -16,7 +16,7 @@ from botocore.exceptions import ClientError
 from docs import dashboards
 from tests.support.collection.credentials import secret
 from tests.support.scenario.health import wait_until
-from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, ssh
+from tests.support.scenario.hosts import LAB, MONITOR, MONITORS, VARIABLES, ssh
 from tests.support.scenario.monitoring import (
     load,  # noqa: F401 fixtures
     prometheus,  # noqa: F401 fixtures
@@ -39,6 +39,9 @@ ONLY_WHEN_IT_HAPPENS = re.compile(
     r"minio_(s3_requests_5xx_errors_total|(bucket|cluster)_replication_last_minute_failed_count|node_replication_link_online"
     r"|node_tier_requests_failure)|oracle1_minio_(backup|drift)_|minio:cluster:days_until_full|minio-bucket-requests"
     r"|minio_(node_replication_backlog_|node_tier_online|cluster_usage_buckets_quota_total_bytes|notify_target_(set_aside_events|failed_events|queue_length))"
+    # The scenarios with these tests have no public certificate, and one has no VIP.
+    + r'|endpoint="public"'
+    + ("" if "minio_lb_address" in VARIABLES else "|balancer.*_vip")
 )
 
 
