@@ -83,7 +83,7 @@ options:
       - Bucket policy document. An empty dictionary removes the policy. Mutually exclusive with
         O(access).
       - The bucket policy applies to anonymous requests. Use M(oracle1.minio.policy) for the
-        permissions of users.
+        permissions of users. A Deny binds no user either, so the module warns about it.
     type: dict
   lifecycle:
     description:

@@ -37,7 +37,8 @@ options:
         bulk delete can use them to reach other buckets (SN-2026-020).
       - The second denies C(s3:ReplicateObject), unless the policy allows that action explicitly.
         Other clusters need it to replicate to this one, but it also allows overwriting locked
-        versions.
+        versions. The Deny names the resources of the wildcard, and there also overrides the
+        account's other policies.
       - Defaults to true if O(policy) is set. The returned policy omits these statements.
     type: bool
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]

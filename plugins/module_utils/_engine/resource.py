@@ -126,6 +126,10 @@ class Resource:
         """
         return f"{self.kind} {name}"
 
+    def warnings(self, wanted: Wanted) -> Sequence[str]:
+        """Name the values that the server accepts, but that do less than they seem to."""
+        return ()
+
     def has_expired(self, wanted: Wanted) -> bool:
         """Whether the resource's time is over, so that it is not created."""
         return False

@@ -91,9 +91,12 @@ def expired(desired: Iterable[Wanted]) -> list[str]:
 
 
 def warn_of_values(module: AnsibleModule, desired: Sequence[Wanted]) -> None:
-    """Warn about expired entries, and unquoted numbers whose digits YAML may have changed."""
+    """Warn about expired entries, misleading values, and numbers that YAML may have changed."""
     for warning in expired(desired):
         module.warn(warning)
+    for wanted in desired:
+        for warning in wanted.resource.warnings(wanted) if wanted.present else ():
+            module.warn(f"{wanted.subject}: {warning}")
     found = [f"{wanted.subject}: {place}" for wanted in desired for place in digits(wanted.values)]
     if found:
         more = f" and {len(found) - 5} more" if len(found) > 5 else ""

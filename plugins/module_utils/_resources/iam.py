@@ -99,46 +99,61 @@ BEYOND, REPLICAS = canonical.policy(
 )["Statement"]
 
 
-def _guard(statements: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """Return the Deny statements to add to this policy to block known vulnerabilities."""
+def _replicas(statements: Sequence[Mapping[str, Any]], alone: bool) -> list[Mapping[str, Any]]:
+    """Return the Deny of replication for a policy that allows it only by a wildcard.
+
+    A Deny overrides the account's other policies, too. So it names only the resources of that
+    wildcard, unless the policy stands `alone`, as that of a service account does.
+    """
     allowed = [item for item in statements if item["Effect"] == "Allow"]
-    given = any(canonical.covers(item, "s3:ReplicateObject") for item in allowed)
-    named = any(
-        action.startswith("s3:Replicate") for item in allowed for action in item.get("Action", ())
-    )
-    return [BEYOND, REPLICAS] if given and not named else [BEYOND]
+    giving = [item for item in allowed if canonical.covers(item, "s3:ReplicateObject")]
+    actions = (action for item in allowed for action in item.get("Action", ()))
+    if not giving or any(action.startswith("s3:Replicate") for action in actions):
+        return []
+    resources = {name for item in giving for name in item.get("Resource", REPLICAS["Resource"])}
+    # The server rejects an action on objects without a resource for objects.
+    narrow = {**REPLICAS, "Resource": sorted(name for name in resources if set(name) & set("*/"))}
+    own = [item for item in statements if item not in (BEYOND, REPLICAS, narrow)]
+    document = {"Version": "2012-10-17", "Statement": [*own, BEYOND, narrow]}
+    too_long = limits.POLICY.problem(as_json(document))
+    return [REPLICAS] if alone or too_long else [narrow] * bool(narrow["Resource"])
 
 
-def unguarded(document: Mapping[str, Any]) -> dict[str, Any]:
+def unguarded(document: Mapping[str, Any], alone: bool = False) -> dict[str, Any]:
     """Convert a policy read from MinIO to the module options `policy` and `guard`.
 
     `guard: true` adds Deny statements against known vulnerabilities. If the policy has exactly the
     expected ones, they are removed and `guard` is true. Otherwise the policy is returned unchanged
-    and `guard` is false. For example, version 1.0.0 of this collection added only some of them.
+    and `guard` is false. For example, earlier versions of this collection added other ones.
     """
     statements = document.get("Statement", [])
-    kept = [statement for statement in statements if statement not in (BEYOND, REPLICAS)]
-    if [item for item in statements if item not in kept] != _guard(kept):
+    guards = [BEYOND, *_replicas(statements, alone)]
+    if any(guard not in statements for guard in guards):
         return {"policy": dict(document), "guard": False}
+    kept = [statement for statement in statements if statement not in guards]
     return {"policy": {**document, "Statement": kept}, "guard": True}
 
 
-def guarded(values: Mapping[str, Any]) -> dict[str, Any]:
+def guarded(values: Mapping[str, Any], alone: bool = False) -> dict[str, Any]:
     """Return the policy to send to MinIO.
 
     If the `guard` option is true, Deny statements against known vulnerabilities are appended.
     """
     document = dict(values.get("policy") or {})
     if document and values.get("guard"):
-        document["Statement"] = [*document["Statement"], *_guard(document["Statement"])]
+        statements = document["Statement"]
+        document["Statement"] = [*statements, BEYOND, *_replicas(statements, alone)]
     return document
 
 
 def too_large(
-    limit: limits.Limit, values: Mapping[str, Any], written: Callable[[Any], bytes] = as_json
+    limit: limits.Limit,
+    values: Mapping[str, Any],
+    written: Callable[[Any], bytes] = as_json,
+    alone: bool = False,
 ) -> str | None:
     """Return an error if the policy exceeds the size limit, counting the added Deny statements."""
-    problem = limit.problem(written(guarded(values)))
+    problem = limit.problem(written(guarded(values, alone)))
     if problem and not limit.problem(written(guarded({**values, "guard": False}))):
         problem += (
             " including the guard statements (Deny statements that this collection adds): shorten "
@@ -147,7 +162,7 @@ def too_large(
     return problem
 
 
-def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
+def with_guard(values: Mapping[str, Any], alone: bool = False) -> Mapping[str, Any]:
     """Default the `guard` option (extra Deny statements against vulnerabilities) to true.
 
     The user's policy may already contain these statements. So normalize it like a policy read from
@@ -155,8 +170,8 @@ def with_guard(values: Mapping[str, Any]) -> Mapping[str, Any]:
     """
     if "policy" not in values:
         return values
-    document = guarded({"guard": True, **values})
-    return {**values, **unguarded(canonical.policy(document, principals=False))}
+    document = guarded({"guard": True, **values}, alone)
+    return {**values, **unguarded(canonical.policy(document, principals=False), alone)}
 
 
 def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -68,7 +68,7 @@ class ServiceAccount(Resource):
     after = ("user",)
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
-        return with_guard(wanted.values)
+        return with_guard(wanted.values, alone=True)
 
     def canonical_name(self, name: str) -> str:
         return canonical.stored_name(name)
@@ -91,7 +91,7 @@ class ServiceAccount(Resource):
                 "name": account.get("name") or "",
                 "description": account.get("description") or "",
                 "status": "enabled" if account.get("accountStatus") == "on" else "disabled",
-                **unguarded(canonical.policy(embedded, principals=False)),
+                **unguarded(canonical.policy(embedded, principals=False), alone=True),
                 "expiration": canonical.moment(account.get("expiration") or ""),
             },
             {"refuses_secret": refuses_secret(source, wanted)},
@@ -159,7 +159,7 @@ class ServiceAccount(Resource):
             _create(client, wanted.name, after, secret)
             # New accounts always start enabled, so disabling takes a second request.
             if after.get("status") == "disabled":
-                _update(client, wanted.name, {"newStatus": "off"}, guarded(after))
+                _update(client, wanted.name, {"newStatus": "off"}, guarded(after, alone=True))
             return
         changes: dict[str, Any] = {}
         if plan.changes("name"):
@@ -172,7 +172,7 @@ class ServiceAccount(Resource):
             changes["newExpiration"] = after["expiration"] or NEVER
         if secret is not None:
             changes["newSecretKey"] = secret
-        _update(client, wanted.name, changes, guarded({**observed.values, **after}))
+        _update(client, wanted.name, changes, guarded({**observed.values, **after}, alone=True))
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
         query = {"accessKey": wanted.name}
@@ -213,8 +213,8 @@ def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, A
     if "name" in due and not _NAME.match(due["name"]):
         measured.append("the name of a service account must start with a letter from A to Z")
     values = {**there, **after}
-    if guarded(values) != guarded(there):
-        measured.append(too_large(limits.ACCOUNT_POLICY, values, _stored))
+    if guarded(values, alone=True) != guarded(there, alone=True):
+        measured.append(too_large(limits.ACCOUNT_POLICY, values, _stored, alone=True))
     return next(filter(None, measured), None)
 
 
@@ -280,7 +280,7 @@ def _create(client: Client, name: str, after: Mapping[str, Any], secret: str) ->
         "targetUser": after.get("user"),
         "name": after.get("name"),
         "description": after.get("description"),
-        "policy": guarded(after) or None,
+        "policy": guarded(after, alone=True) or None,
         "expiration": after.get("expiration") or None,
     }
     client.admin(

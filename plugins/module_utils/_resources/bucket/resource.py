@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
@@ -224,6 +225,16 @@ class Bucket(Resource):
             values["access"] = access_of(values["policy"], name)
         return Observed(values, facts)
 
+    def warnings(self, wanted: Wanted) -> list[str]:
+        denies = _denies_for_users(wanted.values.get("policy") or {})
+        if not denies:
+            return []
+        document = json.dumps({"Version": "2012-10-17", "Statement": denies})
+        return [
+            "a Deny in a bucket policy binds only anonymous requests. To bind users, attach this "
+            f"IAM policy to them or to their groups (oracle1.minio.policy): {document}"
+        ]
+
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
         result = dict(wanted.values)
         if "access" in result:
@@ -376,6 +387,19 @@ def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> li
         return []
     named = [name for item in document.get("Statement", ()) for name in item["Principal"]["AWS"]]
     return sorted({name for name in named if name.strip("*")})
+
+
+def _denies_for_users(document: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return a bucket policy's Deny statements as IAM statements, unless they narrow its Allow."""
+    statements = document.get("Statement", ())
+    allowed = {name for one in statements if one["Effect"] == "Allow" for name in one["Action"]}
+    return [
+        {key: value for key, value in one.items() if key != "Principal"}
+        for one in statements
+        if one["Effect"] == "Deny" and not set(one["Action"]) <= allowed
+        # The Deny that `access` adds.
+        if not all("/.." in name for name in one.get("Resource") or [""])
+    ]
 
 
 def _refuse_removal(wanted: Wanted, observed: Observed | None) -> str | None:
