@@ -139,7 +139,8 @@ def chosen(release: str, wanted: Sequence[str]) -> PatchSet:
     named = shipped.get(_BY_NAME, PatchSet(release))
     own = {path.stem: path for path in named.files}
     known = shipped | {name: PatchSet(release, (path,), named.pins) for name, path in own.items()}
-    current = {path.stem for path in shipped["all"].files}
+    # A later release may have merged a patch into another.
+    current = {path.stem for one in shipped.values() for path in one.files}
     found: list[PatchSet] = []
     for name in wanted:
         if "all" in wanted and name in {*known, *current}:

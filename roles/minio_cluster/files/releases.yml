@@ -79,7 +79,7 @@ catalogue:
       - ORACLE1-2026-009
       - ORACLE1-2026-010
       - CVE-2025-68470
-    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
+    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
   - component: server
     distribution: minio
@@ -147,7 +147,7 @@ catalogue:
       - ORACLE1-2026-009
       - ORACLE1-2026-010
       - CVE-2025-68470
-    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
+    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
   - component: server
     distribution: silo
@@ -179,7 +179,7 @@ catalogue:
       - SN-2026-023
       - SN-2026-024
       - SN-2026-025
-    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
+    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
   - component: server
     distribution: silo
@@ -200,7 +200,7 @@ catalogue:
         sha256: ae4b1aec3481751fb50980b8074773bcc64e2ce388eb150fa10336ad808a62f3
         member: silo
     advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
   - component: client
     distribution: minio
@@ -1012,5 +1012,60 @@ integrity_faults:
   - id: DATA-91
     severity: low
     title: A Kafka target with batch_size gets a single event again and again
+    fixed_in: []
+    covered_by: []
+  - id: DATA-92
+    severity: critical
+    title: A client continues the upload of a move, and replaces a version, also a locked one
+    fixed_in: []
+    covered_by: []
+  - id: DATA-93
+    severity: high
+    title: Replication, a batch job or an open upload replaces a locked version
+    fixed_in: []
+    covered_by: []
+  - id: DATA-94
+    severity: high
+    title: Copies and parts go to a full pool, and fail or get no parity
+    fixed_in: []
+    covered_by: []
+  - id: DATA-95
+    severity: high
+    title: A metadata change beside an upload mislabels or truncates the new object
+    fixed_in: []
+    covered_by: []
+  - id: DATA-96
+    severity: high
+    title: An overwrite breaks off a download, and the client resumes it with the new object
+    fixed_in: []
+    covered_by: []
+  - id: DATA-97
+    severity: medium
+    title: If-Range is ignored, and a compressed response hides a read error
+    fixed_in: []
+    covered_by: []
+  - id: DATA-98
+    severity: medium
+    title: Some ranges of compressed, encrypted objects cannot be read
+    fixed_in: []
+    covered_by: []
+  - id: DATA-99
+    severity: high
+    title: A bucket that is created with object lock can end up without it
+    fixed_in: []
+    covered_by: []
+  - id: DATA-100
+    severity: critical
+    title: CreateBucket with a force header removes a bucket's object lock and all its settings
+    fixed_in: []
+    covered_by: []
+  - id: DATA-101
+    severity: medium
+    title: NotAction does not withhold the deletion of versions
+    fixed_in: []
+    covered_by: []
+  - id: DATA-102
+    severity: medium
+    title: Batch jobs, forms and copies bypass default encryption, quotas or events
     fixed_in: []
     covered_by: []

@@ -353,7 +353,7 @@ def test_pool_decommission_moves_objects_whose_prefix_is_also_an_object(nodes: N
 
 
 @pytest.mark.nightly
-@fixed_by("moved-objects-keep-tags", pools=2)
+@fixed_by("verified-moves", pools=2)
 def test_pool_decommission_keeps_object_tags_and_the_expires_header(nodes: Nodes) -> None:
     bucket, expires = nodes.bucket(), "Tue, 01 Jan 2030 00:00:00 GMT"
     headers = {"x-amz-tagging": "tag=kept", "expires": expires}

@@ -93,7 +93,7 @@ def miss_changes_and_lose_a_node(nodes):
 
 
 @pytest.mark.parametrize("then", ["running", "restarted"])
-@fixed_by("undecided-accounts", fails_on="1.3.0", own=True)
+@fixed_by("unreadable-accounts", fails_on="1.3.0", own=True)
 def test_second_outage_stops_only_the_changed_accounts(nodes: Nodes, then: str) -> None:
     miss_changes_and_lose_a_node(nodes)
     if then == "restarted":
@@ -121,7 +121,7 @@ def test_second_outage_stops_only_the_changed_accounts(nodes: Nodes, then: str) 
     assert eventually(lambda: nodes.get(3, f"{ADMIN}/list-users").status == 200)
 
 
-@fixed_by("undecided-accounts", passes_unpatched=True, own=True)
+@fixed_by("unreadable-accounts", passes_unpatched=True, own=True)
 def test_replacing_the_failed_drive_ends_the_wait(nodes: Nodes) -> None:
     miss_changes_and_lose_a_node(nodes)
     assert_statuses(nodes, {"detached": {503}})
@@ -133,7 +133,7 @@ def test_replacing_the_failed_drive_ends_the_wait(nodes: Nodes) -> None:
     assert_statuses(nodes, {"untouched": {200}, **{account: {403} for account in revoked}})
 
 
-@fixed_by("undecided-accounts", fails_on="1.3.0", own=True)
+@fixed_by("unreadable-accounts", fails_on="1.3.0", own=True)
 def test_ldap_user_loses_a_policy_that_was_detached_during_a_partition(
     nodes: Nodes, directory: Directory
 ) -> None:

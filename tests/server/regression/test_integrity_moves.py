@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import itertools
 import json
@@ -18,7 +19,7 @@ from tests.server.regression.test_integrity_listings import decommission
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, PROBE, Nodes
 from tests.support.s3 import must, receive
-from tests.support.waiting import eventually, until
+from tests.support.waiting import SetupError, eventually, until
 
 POOLS = {"fails_on": "1.3.0", "pools": 2, "environment": NO_SCANNER}
 # MinIO picks a pool at random. So many keys all avoid the first pool once in a million runs.
@@ -53,7 +54,7 @@ def paused_decommission(nodes, bucket):
         running.result()
 
 
-@fixed_by("writes-during-moves", **POOLS)
+@fixed_by("verified-moves", **POOLS)
 def test_multipart_uploads_outlive_the_decommission_of_their_pool(nodes: Nodes) -> None:
     bucket = nodes.bucket(versioned=True)
     uploads = {f"{bucket}/{key}": nodes.begin_upload(1, f"{bucket}/{key}") for key in KEYS}
@@ -69,7 +70,7 @@ def test_multipart_uploads_outlive_the_decommission_of_their_pool(nodes: Nodes) 
 
 
 @pytest.mark.nightly
-@fixed_by("writes-during-moves", **POOLS)
+@fixed_by("verified-moves", **POOLS)
 def test_slow_put_leaves_nothing_in_a_decommissioned_pool(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     puts = [
@@ -90,7 +91,7 @@ def test_slow_put_leaves_nothing_in_a_decommissioned_pool(nodes: Nodes) -> None:
 
 
 @pytest.mark.nightly
-@fixed_by("writes-during-moves", **POOLS)
+@fixed_by("verified-moves", **POOLS)
 def test_bulk_delete_adds_one_marker_to_a_key_in_two_pools(nodes: Nodes) -> None:
     bucket = filled(nodes, versioned=True)
     with paused_decommission(nodes, bucket) as (keys, _lock):
@@ -103,7 +104,7 @@ def test_bulk_delete_adds_one_marker_to_a_key_in_two_pools(nodes: Nodes) -> None
 
 
 @pytest.mark.nightly
-@fixed_by("writes-during-moves", **POOLS)
+@fixed_by("verified-moves", **POOLS)
 def test_metadata_can_be_replaced_while_the_object_waits_for_its_move(nodes: Nodes) -> None:
     """Only a copy of an object with a checksum keeps its data."""
     bucket = filled(nodes, body=PROBE)
@@ -117,7 +118,7 @@ def test_metadata_can_be_replaced_while_the_object_waits_for_its_move(nodes: Nod
 
 
 @pytest.mark.nightly
-@fixed_by("writes-during-moves", **POOLS)
+@fixed_by("verified-moves", **POOLS)
 def test_heal_repairs_the_pool_that_is_being_decommissioned(nodes: Nodes) -> None:
     bucket, other = filled(nodes), filled(nodes)
     with paused_decommission(nodes, min(bucket, other)):
@@ -129,7 +130,7 @@ def test_heal_repairs_the_pool_that_is_being_decommissioned(nodes: Nodes) -> Non
 
 
 @pytest.mark.nightly
-@fixed_by("listings-during-moves", passes_unpatched=True, **POOLS)
+@fixed_by("verified-moves", passes_unpatched=True, **POOLS)
 def test_page_is_full_although_markers_in_another_pool_hide_keys(nodes: Nodes) -> None:
     keys = [f"{number:02}" for number in range(60)]
     bucket = filled(nodes, keys, versioned=True)
@@ -143,7 +144,7 @@ def test_page_is_full_although_markers_in_another_pool_hide_keys(nodes: Nodes) -
 
 
 @pytest.mark.nightly
-@fixed_by("listings-during-moves", **POOLS)
+@fixed_by("verified-moves", **POOLS)
 def test_listing_misses_no_key_that_leaves_a_slow_pool(nodes: Nodes) -> None:
     bucket = filled(nodes)
     with paused_decommission(nodes, bucket) as (_keys, lock):
@@ -165,7 +166,7 @@ def test_listing_misses_no_key_that_leaves_a_slow_pool(nodes: Nodes) -> None:
 
 
 @pytest.mark.nightly
-@fixed_by("listings-during-moves", passes_unpatched=True, **POOLS)
+@fixed_by("verified-moves", passes_unpatched=True, **POOLS)
 def test_pages_have_each_key_once_while_keys_move(nodes: Nodes) -> None:
     keys = [f"{number:03}" for number in range(600)]
     bucket, client, listings = filled(nodes, keys), nodes.s3(2), 0
@@ -183,7 +184,7 @@ def test_pages_have_each_key_once_while_keys_move(nodes: Nodes) -> None:
 
 
 @pytest.mark.nightly
-@fixed_by("listings-during-moves", passes_unpatched=True, **POOLS)
+@fixed_by("verified-moves", passes_unpatched=True, **POOLS)
 def test_bucket_does_not_count_as_empty_while_its_first_keys_are_deleted(nodes: Nodes) -> None:
     keys = [f"{number:03}" for number in range(150)]
     bucket = filled(nodes, [*keys, "kept"])
@@ -193,3 +194,32 @@ def test_bucket_does_not_count_as_empty_while_its_first_keys_are_deleted(nodes: 
         while not deletes[-1].done():
             assert nodes.delete(2, bucket).status == 409
     assert nodes.list(3, bucket).all("Key") == ["kept"]
+
+
+@fixed_by("verified-moves", **POOLS | {"fails_on": "1.4.0"})
+def test_client_neither_sees_nor_completes_the_upload_of_a_move(nodes: Nodes) -> None:
+    """The moving node dies, and leaves its upload. Its ID is read from the drives."""
+    bucket, s3, part = nodes.bucket(locked=True), nodes.s3(), bytes(5 << 20)
+    lock = {"ObjectLockMode": "COMPLIANCE", "ObjectLockRetainUntilDate": "2090-01-01T00:00:00Z"}
+    while not in_first_pool(nodes, bucket):
+        path = f"{bucket}/{(key := str(time.time_ns()))}"
+        upload = s3.create_multipart_upload(Bucket=bucket[1:], Key=key, **lock)["UploadId"]
+        etags = [must(nodes.upload_part(1, path, upload, n, part)).etag for n in range(1, 9)]
+        version = must(nodes.complete_upload(1, path, upload, *etags)).version
+    pool = json.loads(must(nodes.get(1, "/minio/admin/v3/pools/list")).body)[0]["cmdline"]
+    must(nodes.request(1, "POST", "/minio/admin/v3/pools/decommission", {"pool": pool}))
+    uploads, deadline = nodes.drive(2, pool=2) / ".minio.sys/multipart", time.monotonic() + 90
+    while not (parts := list(uploads.glob("*/*/*/part.2"))):
+        if time.monotonic() > deadline:
+            raise SetupError("the move was not seen")
+        time.sleep(0.01)
+    nodes.kill(1)
+    until("the other nodes", lambda: nodes.request(2, "HEAD", path).status == 200)
+
+    assert must(nodes.get(2, bucket, uploads="", prefix=key)).all("UploadId") == []
+    upload = (
+        base64.urlsafe_b64encode(f"id.{parts[0].parents[1].name}".encode()).decode().rstrip("=")
+    )
+    etag = nodes.upload_part(2, path, upload, 1, b"other").etag
+    assert nodes.complete_upload(2, path, upload, etag).one("Code") == "NoSuchUpload"
+    assert nodes.get(2, path, versionId=version).body == part * 8

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from tests.server.regression.test_integrity_accounts import ADMIN, SECRET, add_user, attach
-from tests.server.regression.test_policies import add_policy, document
+from tests.server.regression.test_policies import ARN, add_policy, document
 from tests.support.integrity import fixed_by
 from tests.support.ldap import GROUPS, LONG_NAME, PEOPLE, Directory
 from tests.support.nodes import Nodes
@@ -103,3 +103,25 @@ def test_batch_job_needs_permissions_on_its_bucket(nodes: Nodes, job: str) -> No
     assert start() == 403
     attach(nodes, "jobs,readwrite", "operator")
     assert start() == 200
+
+
+@fixed_by("SN-2026-010", fails_on="1.4.0")
+def test_not_action_withholds_the_deletion_of_versions_with_any_header(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    path, where = f"{bucket}/key", {"Effect": "Allow", "Resource": f"{ARN}{bucket[1:]}/*"}
+    must(add_policy(nodes, "most", document(where | {"NotAction": "s3:DeleteObjectVersion"})))
+    must(add_policy(nodes, "replicate", document(where | {"Action": "s3:ReplicateObject"})))
+    add_user(nodes, "most")
+    attach(nodes, "most", "most")
+    version, keys = must(nodes.put(1, path, b"x")).version, ("most", SECRET)
+    bulk = f"<Delete><Object><Key>key</Key><VersionId>{version}</VersionId></Object></Delete>"
+    replicated = {"x-minio-source-replication-request": "true"}
+    for headers in ({}, replicated, {"x-amz-replication-status": "REPLICA"}):
+        nodes.request(1, "DELETE", path, {"versionId": version}, headers, keys=keys)
+        nodes.request(1, "POST", bucket, {"delete": ""}, headers, bulk.encode(), keys=keys)
+        assert nodes.get(1, bucket, versions="").all("VersionId") == [version]
+    attach(nodes, "most,replicate", "most")
+    assert (
+        nodes.request(1, "DELETE", path, {"versionId": version}, replicated, keys=keys).status
+        == 204
+    )

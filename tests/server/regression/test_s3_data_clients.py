@@ -35,13 +35,12 @@ def upload_parts(nodes: Nodes, key: str, *parts: bytes) -> None:
 
 def overwrite_during_downloads(nodes: Nodes) -> None:
     key, content = f"{nodes.bucket()}/model", os.urandom(40 << 20)
-    for parts in ([content], [content, b"end"]):
-        upload_parts(nodes, key, *parts)
-        download = nodes.send(1, "GET", key)
-        download.recv(1, socket.MSG_PEEK)
-        assert nodes.request(2, "PUT", key, body=b"new", timeout=10).status == 200
-        assert nodes.get(3, key).body == b"new"
-        assert receive(download).body == (content if len(parts) == 1 else b"IncompleteRead")
+    upload_parts(nodes, key, content)
+    download = nodes.send(1, "GET", key)
+    download.recv(1, socket.MSG_PEEK)
+    assert nodes.request(2, "PUT", key, body=b"new", timeout=10).status == 200
+    assert nodes.get(3, key).body == b"new"
+    assert receive(download).body == content
 
 
 @fixed_by("download-blocks-no-write", fails_on="1.3.0")

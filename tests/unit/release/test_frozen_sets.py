@@ -102,6 +102,10 @@ def test_path_into_a_frozen_set_finds_the_patches_that_it_only_lists(tmp_path, p
         assert installed(corrections=[f"{folder}/{path}"]) == installed(corrections=[same])
 
 
+def test_name_of_a_merged_patch_is_still_accepted_beside_all():
+    assert installed(corrections=["all", "writes-during-moves"]) == installed()
+
+
 def test_path_of_a_patch_that_the_set_lacks_is_rejected():
     with pytest.raises(ReleaseError, match="neither a file nor a patch"):
         installed(corrections=[f"{PATCHES}/1.2.0/set-aside.txt"])

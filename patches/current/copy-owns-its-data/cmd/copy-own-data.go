@@ -3,7 +3,11 @@
 
 package cmd
 
-import xhttp "github.com/minio/minio/internal/http"
+import (
+	"context"
+
+	xhttp "github.com/minio/minio/internal/http"
+)
 
 // updatesReplica says whether a copy is onto the source version itself, which is how replication sends metadata.
 func updatesReplica(srcOpts, dstOpts ObjectOptions) bool {
@@ -35,4 +39,14 @@ func dropStorageState(src ObjectInfo) {
 	if src.UserDefined[xhttp.AmzStorageClass] == src.TransitionedObject.Tier {
 		delete(src.UserDefined, xhttp.AmzStorageClass)
 	}
+}
+
+// checkSourceUnchanged fails if the source of a copy onto its own key is no longer what the caller has read,
+// whose metadata would then describe other data. The caller holds the key's lock. The error is a 503, which clients retry.
+func checkSourceUnchanged(ctx context.Context, store ObjectLayer, bucket, object string, read ObjectInfo, opts ObjectOptions) error {
+	stored, err := store.GetObjectInfo(ctx, bucket, object, ObjectOptions{VersionID: opts.VersionID, NoLock: true, NoAuditLog: true})
+	if err == nil && (!stored.ModTime.Equal(read.ModTime) || stored.TransitionedObject != read.TransitionedObject) {
+		return InsufficientWriteQuorum{}
+	}
+	return err
 }

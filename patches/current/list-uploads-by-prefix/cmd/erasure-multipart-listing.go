@@ -20,6 +20,10 @@ import (
 // uploadNameKey has "bucket/key" while an upload is unfinished.
 const uploadNameKey = ReservedMetadataPrefixLower + "upload-name"
 
+// copiesVersion says whether an upload recreates an existing version, for a move, replication or a batch job.
+// Only those know their ETag from the start. Clients such as minio-js would continue them with other data.
+func copiesVersion(upload FileInfo) bool { return upload.Metadata["etag"] != "" }
+
 // uploadTime is the time in an upload ID.
 func uploadTime(uploadID string) time.Time {
 	decoded, _ := base64.RawURLEncoding.DecodeString(uploadID)
@@ -99,7 +103,7 @@ func uploadDirectories(ctx context.Context, disks []StorageAPI, names *uploadNam
 	return all
 }
 
-// walkUploads reports at least each upload that has a read quorum and the prefix, which begins with
+// walkUploads reports at least each client's upload that has a read quorum and the prefix, which begins with
 // the bucket. Uploads of older builds have no name.
 func (er erasureObjects) walkUploads(ctx context.Context, prefix string, found func(hashedName, uploadID, name string)) error {
 	const root = "multipart/"
@@ -110,7 +114,9 @@ func (er erasureObjects) walkUploads(ctx context.Context, prefix string, found f
 		hashedName, id, ok := strings.Cut(strings.TrimPrefix(entry.name, root), SlashSeparator)
 		if fi, err := entry.fileInfo(minioMetaBucket); ok && err == nil && entry.isObject() {
 			names.learn(hashedName, fi.Metadata[uploadNameKey])
-			found(hashedName, base64.RawURLEncoding.EncodeToString([]byte(globalDeploymentID()+"."+id)), fi.Metadata[uploadNameKey])
+			if !copiesVersion(fi) {
+				found(hashedName, base64.RawURLEncoding.EncodeToString([]byte(globalDeploymentID()+"."+id)), fi.Metadata[uploadNameKey])
+			}
 		}
 	}
 	disks := slices.DeleteFunc(er.getDisks(), func(disk StorageAPI) bool { return disk == nil || !disk.IsOnline() })

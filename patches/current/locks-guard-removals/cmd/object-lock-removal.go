@@ -135,19 +135,24 @@ func (er *erasureObjects) checkDelete(ctx context.Context, bucket, object string
 	return er.checkStoredRemoval(ctx, bucket, object, opts.VersionID, opts)
 }
 
-// checkFormUpload checks the version that a POST upload replaces: a folder marker has only one.
-func checkFormUpload(ctx context.Context, store ObjectLayer, bucket, object string, opts ObjectOptions) error {
-	if opts.VersionID == "" || !mayHaveLocks(bucket) {
+// checkReplacement fails if new data would replace a locked version. Every commit of data passes here
+// under the key's lock. Only a move may write a locked version again, and it verifies its copy.
+func checkReplacement(ctx context.Context, bucket, object, versionID string, opts ObjectOptions) error {
+	store := newObjectLayerFn()
+	if opts.DataMovement || store == nil || !mayHaveLocks(bucket) {
 		return nil
 	}
-	version, err := store.GetObjectInfo(ctx, bucket, object, ObjectOptions{VersionID: opts.VersionID})
+	version, err := store.GetObjectInfo(ctx, bucket, decodeDirObject(object), ObjectOptions{VersionID: cmp.Or(versionID, nullVersionID), NoLock: true})
 	switch {
 	case isErrObjectNotFound(err) || isErrVersionNotFound(err) || isErrMethodNotAllowed(err):
 		return nil
 	case err != nil:
 		return err
 	}
-	return checkRemoval(version, nil)
+	if err = checkRemoval(version, nil); err != nil && version.ModTime.Equal(opts.MTime) {
+		return PreConditionFailed{} // A source takes this for a version that has already arrived.
+	}
+	return err
 }
 
 // checkCopiesRemoval fails if any of the copies is locked.

@@ -20,6 +20,46 @@ func lockSettings(ctx context.Context, name string) (unlock func(), err error) {
 	return func() { lock.Unlock(held) }, nil
 }
 
+// saveFirstSettings comes before a bucket's directories, so that no client sees the bucket without its
+// object lock, not even after a crash. An existing bucket never loses that lock.
+func (z *erasureServerPools) saveFirstSettings(ctx context.Context, bucket string, exists bool, opts MakeBucketOptions) error {
+	if newObjectLayerFn() != nil {
+		unlock, err := lockSettings(ctx, pathJoin("buckets", bucket))
+		if err != nil {
+			return err
+		}
+		defer unlock()
+	}
+	meta := newBucketMetadata(bucket)
+	meta.SetCreatedAt(opts.CreatedAt)
+	if exists {
+		stored, err := loadBucketMetadata(ctx, z, bucket)
+		switch {
+		case err != nil:
+			return err
+		case opts.IgnoreExisting:
+			meta = stored
+		case len(stored.ObjectLockConfigXML) > 0:
+			meta.ObjectLockConfigXML, meta.VersioningConfigXML = stored.ObjectLockConfigXML, enabledBucketVersioningConfig
+		}
+	}
+	if opts.LockEnabled && len(meta.ObjectLockConfigXML) == 0 {
+		meta.ObjectLockConfigXML = enabledBucketObjectLockConfig
+	}
+	if opts.LockEnabled || opts.VersioningEnabled {
+		meta.VersioningConfigXML = enabledBucketVersioningConfig
+	}
+	if err := meta.Save(context.WithoutCancel(ctx), z); err != nil {
+		return err
+	}
+	globalBucketMetadataSys.Set(bucket, meta)
+	if opts.LockEnabled && !exists && globalNotificationSys != nil {
+		// A request for the missing bucket leaves empty settings in a node's cache.
+		globalNotificationSys.LoadBucketMetadata(context.WithoutCancel(ctx), bucket)
+	}
+	return nil
+}
+
 // lockAndReload also reads from the drives what is about to change. A change starts from the copy
 // in memory, which is stale if this node has missed a notification.
 func (sys *IAMSys) lockAndReload(ctx context.Context, name string, reload func() error) (unlock func(), err error) {

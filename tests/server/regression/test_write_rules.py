@@ -1,0 +1,261 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every way to write obeys every rule. Each test is a rule, and compares the outcome of all ways in ways.py.
+
+A move between pools is no request. MOVES has its cell of each rule.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import os
+import shutil
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from tests.server.regression.background.driver import crc32
+from tests.server.regression.test_integrity_accounts import SECRET, add_user, attach
+from tests.server.regression.test_policies import add_policy, document
+from tests.server.regression.ways import ADMIN, JOB_FAILED, WAYS, Write
+from tests.support import ROOT
+from tests.support.drives import mounted
+from tests.support.integrity import fixed_by
+from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.s3 import must, receive
+from tests.support.waiting import eventually, until
+from tests.support.webhook import NOTIFICATION_TARGET, Receiver
+
+pytestmark = pytest.mark.nightly
+KMS = {"MINIO_KMS_SECRET_KEY": f"key:{'A' * 43}="}
+ONE = {"count": 1, "drives": 3, "fails_on": "1.4.0", "environment": NO_SCANNER | KMS}
+POOLS = ONE | {"standalone": ["old", "new"]}
+OLD, NEW = b"old bytes " * 30_000, b"other data " * 40_000
+LOCK = {
+    "x_amz_object_lock_mode": "COMPLIANCE",
+    "x_amz_object_lock_retain_until_date": "2090-01-01T00:00:00Z",
+}
+# The test of each rule for a move, or why the rule does not apply.
+MOVES = {
+    "lock": "test_client_neither_sees_nor_completes_the_upload_of_a_move",
+    "room": "test_move_puts_nothing_into_a_pool_with_a_full_drive",
+    "bytes": "test_decommission_undoes_no_delete_or_overwrite_in_another_pool",
+    "permissions": "No account writes. Starting a move needs an admin action.",
+    "quota": "The bucket's size stays the same.",
+    "encryption": "The stored bytes are copied as they are.",
+    "event": "No client can see a change.",
+}
+
+
+def prepared(nodes, bucket, body=OLD, **headers):
+    """Return a Write for each way, to an existing key with the way's name."""
+    sources, writes = nodes.bucket(versioned=True), {}
+    for name in WAYS:
+        version = must(nodes.put(1, f"{bucket}/{name}.bin", body, **headers)).version
+        aimed = version if "x_amz_object_lock_mode" in headers else ""
+        writes[name] = Write(nodes, bucket, f"{name}.bin", NEW, sources, aimed)
+    return writes
+
+
+def outcomes(writes):
+    return {name: WAYS[name](write) for name, write in writes.items()}
+
+
+def refused(status):
+    return {name: JOB_FAILED if "batch" in name else status for name in WAYS}
+
+
+def written(name):
+    return OLD if name == "copy_onto_itself" else NEW
+
+
+def test_each_cell_of_a_move_names_a_test_or_a_reason():
+    code = "".join(path.read_text() for path in ROOT.glob("tests/server/regression/test_*.py"))
+    assert [cell for cell in MOVES.values() if " " not in cell and f"def {cell}(" not in code] == []
+
+
+@pytest.mark.gate
+@fixed_by("locks-guard-removals", **ONE)
+def test_locked_version_keeps_its_bytes(nodes: Nodes) -> None:
+    writes = prepared(nodes, nodes.bucket(locked=True), **LOCK)
+    # The source of the copy onto itself is a newer version, whose data it would share.
+    must(nodes.put(1, writes["copy_onto_itself"].path, NEW, x_amz_checksum_crc32=crc32(NEW)))
+    statuses = outcomes(writes)
+    kept = {
+        name: nodes.get(1, write.path, versionId=write.version).body == OLD
+        for name, write in writes.items()
+    }
+    assert kept == dict.fromkeys(WAYS, True)
+    # A form cannot name a version, so it adds one.
+    assert statuses == refused(400) | {"post_form": 200}
+
+
+def fill(drive, is_full=True):
+    """Leave a drive 100 KB, which is enough for metadata, or give it room again."""
+    size = shutil.disk_usage(drive).used + 100_000 if is_full else 2 << 30
+    subprocess.run(["mount", f"-oremount,size={size}", drive], check=True)
+    time.sleep(2)  # The server caches the free space.
+
+
+@contextlib.contextmanager
+def on_small_drives(nodes):
+    nodes.stop(1)
+    with contextlib.ExitStack() as stack:
+        for pool in (1, 2):
+            for drive in (1, 2, 3):
+                stack.enter_context(
+                    mounted(nodes.drive(1, drive, pool), "-ttmpfs", "-osize=2G", "x")
+                )
+        nodes.start(1)
+        yield
+
+
+def shards(nodes, path, pool):
+    return sum(any(nodes.drive(1, drive, pool).glob(f"{path[1:]}/*/part.1")) for drive in (1, 2, 3))
+
+
+@fixed_by("one-pool-per-object", **POOLS)
+def test_data_goes_to_a_pool_with_room_or_gets_507(nodes: Nodes) -> None:
+    with on_small_drives(nodes):
+        fill(nodes.drive(1, 3, 2))
+        first, second = (prepared(nodes, nodes.bucket(versioned=True)) for _ in range(2))
+        deleted = f"{first['put'].bucket}/deleted"
+        must(nodes.put(1, deleted, OLD))
+        must(nodes.delete(1, deleted))
+        stuck = nodes.begin_upload(1, first["multipart"].path)
+        fill(nodes.drive(1, 3, 2), is_full=False)
+        fill(nodes.drive(1, 3, 1))
+        assert outcomes(first) == dict.fromkeys(WAYS, 200)
+        found = {name: shards(nodes, write.path, 2) for name, write in first.items()}
+        assert found == dict.fromkeys(WAYS, 3)
+        fill(nodes.drive(1, 3, 1))  # The second batch job has replaced its source.
+        assert all(nodes.get(1, first[name].path).body == written(name) for name in WAYS)
+        assert nodes.put(1, deleted, NEW).status == 200 and shards(nodes, deleted, 2) == 3
+        assert nodes.upload_part(1, first["multipart"].path, stuck, 1, NEW).status == 507
+
+        fill(nodes.drive(1, 3, 2))
+        del second["batch_job_in_parts"]  # It would write its own source.
+        assert outcomes(second).items() <= refused(507).items()
+
+
+@fixed_by("one-pool-per-object", passes_unpatched=True, **POOLS)
+def test_move_puts_nothing_into_a_pool_with_a_full_drive(nodes: Nodes) -> None:
+    with on_small_drives(nodes):
+        fill(nodes.drive(1, 3, 2))
+        must(nodes.put(1, path := f"{nodes.bucket()}/key", OLD))
+
+        def first_pool():
+            return json.loads(must(nodes.get(1, f"{ADMIN}/pools/list")).body)[0]
+
+        pool = {"pool": first_pool()["cmdline"]}
+        must(nodes.request(1, "POST", f"{ADMIN}/pools/decommission", pool))
+        until("the move's failure", lambda: first_pool()["decommissionInfo"]["failed"], 120)
+        assert (shards(nodes, path, 1), shards(nodes, path, 2)) == (3, 0)
+
+
+@fixed_by("copy-owns-its-data", **ONE)
+def test_etag_size_and_checksum_belong_to_the_bytes_beside_another_writer(nodes: Nodes) -> None:
+    """Each way begins while another upload has the key's lock, and so commits after it."""
+    nodes.mc(1, "admin", "config", "set", "s3", "compression", "enable=on", "extensions=.bin")
+    rival, wrong = os.urandom(100) * 5000, []
+    for bucket in (nodes.bucket(), nodes.bucket(versioned=True)):
+        writes = prepared(nodes, bucket, x_amz_checksum_crc32=crc32(OLD))
+        slow = []
+        for write in writes.values():
+            headers = {"If-Match": write.old_etag, "x-amz-checksum-crc32": crc32(rival)}
+            slow.append(nodes.send(1, "PUT", write.path, None, headers, rival, only=1))
+        time.sleep(1)
+        with ThreadPoolExecutor(len(WAYS)) as threads:
+            running = [threads.submit(WAYS[name], write) for name, write in writes.items()]
+            time.sleep(2)
+            for link in slow:
+                link.sendall(rival[1:])
+                must(receive(link, "PUT"))
+            for one in running:
+                one.result()
+        for name, write in writes.items():
+            got = must(
+                nodes.request(1, "GET", write.path, None, {"x-amz-checksum-mode": "ENABLED"})
+            )
+            digest = hashlib.md5(got.body)
+            etags = digest.hexdigest(), f"{hashlib.md5(digest.digest()).hexdigest()}-1"
+            checksum = got.headers.get("x-amz-checksum-crc32", crc32(got.body))
+            if (
+                got.body not in (NEW, rival)
+                or got.etag[1:-1] not in etags
+                or checksum != crc32(got.body)
+            ):
+                wrong.append((bucket, name))
+    assert wrong == []
+
+
+@fixed_by("batch-needs-permissions", passes_unpatched=True, **ONE)
+def test_account_that_may_only_read_changes_nothing(nodes: Nodes) -> None:
+    writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
+    add_user(nodes, "reader")
+    must(add_policy(nodes, "jobs", document({"Effect": "Allow", "Action": "admin:StartBatchJob"})))
+    attach(nodes, "readonly,jobs", "reader")
+    for write in writes.values():
+        write.keys = "reader", SECRET
+    assert outcomes(writes) == dict.fromkeys(WAYS, 403)
+    assert len(nodes.get(1, bucket, versions="").all("Key")) == len(WAYS)
+
+
+@fixed_by("rules-for-every-write", **ONE)
+def test_write_above_the_quota_adds_no_version(nodes: Nodes) -> None:
+    writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
+    nodes.mc(1, "quota", "set", f"s3{bucket}", "--size", "100KB")
+    assert outcomes(writes) == refused(400)
+    assert len(nodes.get(1, bucket, versions="").all("Key")) == len(WAYS)
+
+
+@pytest.mark.parametrize("kind", [["sse-s3"], ["sse-kms", "key"]], ids=lambda kind: kind[0])
+@fixed_by("rules-for-every-write", **ONE)
+def test_default_encryption_applies(nodes: Nodes, kind: list[str]) -> None:
+    writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
+    nodes.mc(1, "encrypt", "set", *kind, f"s3{bucket}")
+    assert outcomes(writes) == dict.fromkeys(WAYS, 200)
+    found = {}
+    for name, write in writes.items():
+        got = nodes.get(1, write.path)
+        newest = max(nodes.file(1, write.path).glob("*/part.1"), key=os.path.getmtime)
+        found[name] = (
+            got.body == written(name),
+            "x-amz-server-side-encryption" in got.headers,
+            written(name)[:100] not in newest.read_bytes(),
+        )
+    assert found == dict.fromkeys(WAYS, (True, True, True))
+    pulled = [writes[name] for name in WAYS if "batch" in name]
+    assert all(nodes.get(1, one.path).etag == nodes.get(1, one.source).etag for one in pulled)
+    assert set(nodes.list(1, bucket, prefix="batch").all("Size")) == {str(len(NEW))}
+
+
+@fixed_by("rules-for-every-write", **ONE)
+def test_event_is_sent(nodes: Nodes) -> None:
+    receiver = Receiver()
+    nodes.environment |= receiver.equipment | KMS
+    nodes.restart()
+    writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
+    nodes.mc(1, "event", "add", f"s3{bucket}", NOTIFICATION_TARGET, "--event=put")
+    assert outcomes(writes) == dict.fromkeys(WAYS, 200)
+    # The source has sent the event of a replica.
+    paths = {write.path for name, write in writes.items() if name != "replication"}
+    eventually(lambda: receiver.objects() == paths, 15)
+    assert receiver.objects() == paths
+
+
+@fixed_by("locks-guard-removals", passes_unpatched=True, **ONE)
+def test_batch_job_can_be_repeated_into_a_bucket_with_locks(nodes: Nodes) -> None:
+    writes = prepared(nodes, nodes.bucket(locked=True))
+    for name in ("batch_job", "batch_job_in_parts"):
+        write = writes[name]
+        assert WAYS[name](write) == 200
+        hold = b"<LegalHold><Status>ON</Status></LegalHold>"
+        must(nodes.set(1, write.path, "legal-hold", hold))
+        assert WAYS["batch_job"](write) == 200
+        assert nodes.get(1, write.path).headers["x-amz-object-lock-legal-hold"] == "ON"
