@@ -473,8 +473,6 @@ def test_abandoned_listings_on_one_node_do_not_fail_requests_on_another(nodes: N
     """
     bucket, written = nodes.bucket(), nodes.bucket()
     fill(nodes, bucket, [f"{number}/key" for number in range(40)])
-    nodes.stop(1, 2, 3)
-    nodes.start(2, 3)
 
     def ask(node: int) -> list[int]:
         with nodes.send(node, "GET", bucket):
@@ -484,6 +482,10 @@ def test_abandoned_listings_on_one_node_do_not_fail_requests_on_another(nodes: N
 
     # Alternate which node gets more requests, so that the two nodes' call IDs collide repeatedly.
     order = [node for turn in range(2, 8) for node in [2, 3, 2 + turn % 2] * 2**turn]
-    with ThreadPoolExecutor(24) as pool:
-        statuses = Counter(status for found in pool.map(ask, order) for status in found)
-    assert set(statuses) == {200}, statuses
+    # A collision is a matter of chance. Each restart resets the IDs.
+    for _attempt in range(3):
+        nodes.stop(*nodes.processes)
+        nodes.start(2, 3)
+        with ThreadPoolExecutor(24) as pool:
+            statuses = Counter(status for found in pool.map(ask, order) for status in found)
+        assert set(statuses) == {200}, statuses

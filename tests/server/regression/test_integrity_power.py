@@ -22,6 +22,7 @@ from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.packages import program
 from tests.support.s3 import LEGAL_HOLD, TAGS, VERSIONING, Response, must
+from tests.support.waiting import SetupError
 
 pytestmark = pytest.mark.nightly
 KEYS = [f"{number % 4}/{number}" for number in range(200)]
@@ -88,7 +89,12 @@ def lose_power(nodes: Nodes, xfs_io: str) -> None:
         subprocess.run([xfs_io, "-x", "-c", "shutdown", nodes.drive(node)], check=True)
     unmount(nodes)
     mount(nodes)
-    nodes.start(*nodes.all)
+    try:
+        nodes.start(*nodes.all)
+    except SetupError as error:
+        raise AssertionError(
+            f"the cluster does not recover from the power loss: {error}"
+        ) from error
 
 
 @fixed_by("sync-before-answer", own=True)
