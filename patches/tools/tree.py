@@ -179,6 +179,6 @@ class Tree:
             frozen.save(self.current, target)
             shutil.rmtree(self.current)
             shutil.move(target, self.current)
-        for path in frozen.redundant(self.current.parent):
-            path.unlink()
+        for file in frozen.redundant(self.current.parent):
+            file.unlink()
         self._stamp.write_text(_checksum(self.current))

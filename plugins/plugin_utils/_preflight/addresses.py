@@ -88,7 +88,8 @@ def check_facts(
         elif not _ip(peer_address(hostvars[host], True)):
             places.setdefault(ips[host][0], []).append(host)
     problems += [_shared(place, hosts) for place, hosts in places.items() if len(hosts) > 1]
-    outside, beside, reserved = [], [], {}
+    outside, beside = [], []
+    reserved: dict[str, str] = {}
     for host in balancers:
         links = interfaces.links(_facts(hostvars, host))
         near = [link.ip for link in interfaces.towards(links, floating)]
