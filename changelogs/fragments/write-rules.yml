@@ -14,11 +14,11 @@ bugfixes:
   - server - a metadata change beside an upload no longer gives the new data the old ETag or size (DATA-95).
   - >-
     server - in 1.4.0, an overwrite broke off a download of several parts, and wget and rclone resumed it with the new object, without
-    an error (DATA-96). The overwrite waits again. ``If-Range`` is honoured, and a read error aborts a compressed response (DATA-97).
+    an error (DATA-96). A write waits for the end of a download again, as in 1.3.0. ``If-Range`` is honoured, and a read error aborts a compressed response (DATA-97).
   - server - all ranges of compressed, encrypted objects can be read (DATA-98).
   - server - a bucket has its object lock from the moment it is visible, also after a crash (DATA-99).
   - >-
-    server - a batch job that pulls objects obeys default encryption and quotas, and sends events. POST uploads and copies onto
+    server - a batch job that pulls objects obeys default retention, default encryption and quotas, and sends events. POST uploads and copies onto
     their own key obey quotas (DATA-102).
   - server - a decommission starts again after an interruption if hosts are in both pools.
   - >-

@@ -207,9 +207,7 @@ def test_deny_in_a_bucket_policy_warns_with_the_iam_policy_that_binds_users(run,
     }
     deny, allow = ({"Effect": effect, **statement} for effect in ("Deny", "Allow"))
     assert not run("bucket", {"name": bucket, "access": "public"}).get("warnings")
-    assert not run("bucket", {"name": bucket, "policy": {"Statement": [allow, deny]}}).get(
-        "warnings"
-    )
+    assert run("bucket", {"name": bucket, "policy": {"Statement": [allow, deny]}})["warnings"]
     said = str(run("bucket", {"name": bucket, "policy": {"Statement": [deny]}})["warnings"])
     assert "binds only anonymous requests" in said
     run("policy", {"name": policy, "policy": json.loads(re.search(r'{"Version.*}]}', said)[0])})

@@ -8,8 +8,6 @@ from __future__ import annotations
 import base64
 import csv
 import io
-import os
-import socket
 
 import pytest
 
@@ -18,7 +16,7 @@ from tests.server.regression.test_integrity_lifecycle import EXPIRE, LATER, set_
 from tests.server.regression.test_policies import ARN, add_policy, document
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
-from tests.support.s3 import must, receive
+from tests.support.s3 import must
 
 pytestmark = pytest.mark.nightly
 ENCRYPTING = {
@@ -31,26 +29,6 @@ def upload_parts(nodes: Nodes, key: str, *parts: bytes) -> None:
     upload = nodes.begin_upload(1, key)
     etags = [must(nodes.upload_part(1, key, upload, *part)).etag for part in enumerate(parts, 1)]
     must(nodes.complete_upload(1, key, upload, *etags))
-
-
-def overwrite_during_downloads(nodes: Nodes) -> None:
-    key, content = f"{nodes.bucket()}/model", os.urandom(40 << 20)
-    upload_parts(nodes, key, content)
-    download = nodes.send(1, "GET", key)
-    download.recv(1, socket.MSG_PEEK)
-    assert nodes.request(2, "PUT", key, body=b"new", timeout=10).status == 200
-    assert nodes.get(3, key).body == b"new"
-    assert receive(download).body == content
-
-
-@fixed_by("download-blocks-no-write", fails_on="1.3.0")
-def test_stalled_download_blocks_no_overwrite(nodes: Nodes) -> None:
-    overwrite_during_downloads(nodes)
-
-
-@fixed_by("download-blocks-no-write", fails_on="1.3.0", pools=2, environment=ENCRYPTING)
-def test_stalled_download_blocks_no_overwrite_with_pools_and_encryption(nodes: Nodes) -> None:
-    overwrite_during_downloads(nodes)
 
 
 @fixed_by("data-clients", fails_on="1.3.0")

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import itertools
 import os
 import random
+import select
 import socket
 import time
 
@@ -24,8 +26,8 @@ ONE = {"count": 1, "drives": 3, "fails_on": "1.4.0", "environment": NO_SCANNER}
 
 
 @pytest.mark.parametrize("method", ["PUT", "DELETE"])
-@fixed_by("download-blocks-no-write", fails_on="1.4.0")
-def test_write_waits_for_a_slow_download_of_several_parts(nodes: Nodes, method: str) -> None:
+@fixed_by("whole-downloads", fails_on="1.4.0")
+def test_write_waits_for_a_slow_download(nodes: Nodes, method: str) -> None:
     key, parts = f"{nodes.bucket()}/model", [os.urandom(30 * MIB), b"end"]
     upload_parts(nodes, key, *parts)
     download = nodes.send(1, "GET", key)
@@ -34,6 +36,32 @@ def test_write_waits_for_a_slow_download_of_several_parts(nodes: Nodes, method: 
     time.sleep(8)
     assert receive(download).body == b"".join(parts)
     assert receive(write, method).status in (200, 204)
+
+
+@fixed_by("whole-downloads", **ONE)
+def test_download_keeps_its_lock_in_its_last_part(nodes: Nodes) -> None:
+    """Otherwise a client that loses its node there resumes with the new object."""
+    must(nodes.put(1, key := f"{nodes.bucket()}/model", body := os.urandom(40 * MIB)))
+    download = nodes.send(1, "GET", key)
+    download.recv(1, socket.MSG_PEEK)
+    write = nodes.send(1, "PUT", key, body=b"new")
+    assert select.select([write], [], [], 3)[0] == []
+    assert (receive(download).body, receive(write, "PUT").status) == (body, 200)
+
+
+@fixed_by("whole-downloads", own=True)
+def test_copies_onto_each_other_both_end(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    bodies = {f"{bucket}/{name}": os.urandom(60 * MIB) for name in "ab"}
+    for key, body in bodies.items():
+        must(nodes.put(1, key, body))
+    copies = [
+        nodes.send(node, "PUT", target, None, {"x-amz-copy-source": source})
+        for node, (source, target) in enumerate(itertools.permutations(bodies), 1)
+    ]
+    assert all(select.select([copy], [], [], 30)[0] for copy in copies)
+    assert [receive(copy, "PUT").status for copy in copies] == [200, 200]
+    assert all(nodes.get(1, key).body in bodies.values() for key in bodies)
 
 
 @fixed_by("whole-downloads", **ONE)

@@ -18,6 +18,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+import requests
 
 from tests.server.regression.background.driver import crc32
 from tests.server.regression.test_integrity_accounts import SECRET, add_user, attach
@@ -27,7 +28,8 @@ from tests.support import ROOT
 from tests.support.drives import mounted
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
-from tests.support.s3 import must, receive
+from tests.support.replicas import other_site, replicate
+from tests.support.s3 import LEGAL_HOLD, TAGS, must, receive
 from tests.support.waiting import eventually, until
 from tests.support.webhook import NOTIFICATION_TARGET, Receiver
 
@@ -48,6 +50,7 @@ MOVES = {
     "permissions": "No account writes. Starting a move needs an admin action.",
     "quota": "The bucket's size stays the same.",
     "encryption": "The stored bytes are copied as they are.",
+    "retention": "The metadata is copied as it is.",
     "event": "No client can see a change.",
 }
 
@@ -255,7 +258,83 @@ def test_batch_job_can_be_repeated_into_a_bucket_with_locks(nodes: Nodes) -> Non
     for name in ("batch_job", "batch_job_in_parts"):
         write = writes[name]
         assert WAYS[name](write) == 200
-        hold = b"<LegalHold><Status>ON</Status></LegalHold>"
-        must(nodes.set(1, write.path, "legal-hold", hold))
+        must(nodes.set(1, write.path, "legal-hold", LEGAL_HOLD))
         assert WAYS["batch_job"](write) == 200
         assert nodes.get(1, write.path).headers["x-amz-object-lock-legal-hold"] == "ON"
+
+
+@fixed_by("rules-for-every-write", **ONE)
+def test_default_retention_applies(nodes: Nodes) -> None:
+    writes = prepared(nodes, bucket := nodes.bucket(locked=True))
+    nodes.mc(1, "retention", "set", "--default", "governance", "1d", f"s3{bucket}")
+    assert outcomes(writes) == dict.fromkeys(WAYS, 200)
+    modes = {
+        name: nodes.get(1, write.path).headers.get("x-amz-object-lock-mode")
+        for name, write in writes.items()
+    }
+    # A replica has the retention of its source.
+    assert modes == dict.fromkeys(WAYS, "GOVERNANCE") | {"replication": None}
+
+
+@fixed_by("rules-for-every-write", **ONE)
+def test_form_that_asks_for_a_lock_is_refused(nodes: Nodes) -> None:
+    bucket, hold = nodes.bucket(locked=True), {"x-amz-object-lock-legal-hold": "ON"}
+    client = nodes.endpoint().boto3(signature_version="s3v4")
+    form = client.generate_presigned_post(bucket[1:], "key", dict(hold), [hold])
+    with requests.Session() as session:
+        session.trust_env = False
+        assert session.post(form["url"], form["fields"], files={"file": NEW}).status_code == 501
+
+
+@fixed_by("rules-for-every-write", **ONE)
+def test_pulled_object_stays_encrypted(nodes: Nodes) -> None:
+    write = prepared(nodes, nodes.bucket(versioned=True))["batch_job"]
+    must(nodes.delete(1, write.source, versionId=nodes.get(1, write.source).version))
+    must(nodes.put(1, write.source, NEW, x_amz_server_side_encryption="AES256"))
+    assert WAYS["batch_job"](write) == 200
+    assert nodes.get(1, write.path).body == NEW
+    assert not any(
+        NEW[:100] in part.read_bytes() for part in nodes.file(1, write.path).glob("*/part.1")
+    )
+
+
+@pytest.mark.parametrize("cipher", ["AES256", "aws:kms"])
+@fixed_by("locks-guard-removals", passes_unpatched=True, **ONE)
+def test_locked_replica_follows_its_source(nodes: Nodes, cipher: str) -> None:
+    """The source sends these versions whole with each change, because their ETags differ."""
+    with other_site(nodes) as site:
+        compression = "compression enable=on extensions=.txt allow_encryption=on"
+        for side in (nodes, site):
+            side.mc(1, "admin", "config", "set", "s3", *compression.split())
+        bucket = replicate(nodes, site, locked=True)
+        headers = LOCK | {"x_amz_server_side_encryption": cipher}
+        paths = empty, packed, parts = [
+            f"{bucket}/{key}" for key in ("empty", "a.txt", "parts.txt")
+        ]
+        must(nodes.put(1, empty, b"", **headers))
+        must(nodes.put(1, packed, OLD, **headers))
+        sent = {name.replace("_", "-"): value for name, value in headers.items()}
+        upload = must(nodes.request(1, "POST", parts, {"uploads": ""}, sent)).one("UploadId")
+        must(
+            nodes.complete_upload(
+                1, parts, upload, nodes.upload_part(1, parts, upload, 1, OLD).etag
+            )
+        )
+
+        def seen(side, path):
+            found = side.get(1, path).headers
+            names = "object-lock-retain-until-date", "object-lock-legal-hold", "tagging-count"
+            return [found.get(f"x-amz-{name}", "")[:4] for name in names]
+
+        until("the replicas", lambda: all(seen(site, path)[0] == "2090" for path in paths), 60)
+        longer = b"<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>2091-01-01T00:00:00Z</RetainUntilDate></Retention>"
+        for path in paths:
+            for name, body in {
+                "retention": longer,
+                "legal-hold": LEGAL_HOLD,
+                "tagging": TAGS % b"x",
+            }.items():
+                must(nodes.set(1, path, name, body))
+        wanted = [["2091", "ON", "1"]] * len(paths)
+        eventually(lambda: [seen(site, path) for path in paths] == wanted, 30)
+        assert [seen(site, path) for path in paths] == wanted

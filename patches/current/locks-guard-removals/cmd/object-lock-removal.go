@@ -13,6 +13,7 @@ import (
 
 	objectlock "github.com/minio/minio/internal/bucket/object/lock"
 	"github.com/minio/minio/internal/bucket/replication"
+	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
 	"github.com/minio/pkg/v3/sync/errgroup"
 )
@@ -137,7 +138,7 @@ func (er *erasureObjects) checkDelete(ctx context.Context, bucket, object string
 
 // checkReplacement fails if new data would replace a locked version. Every commit of data passes here
 // under the key's lock. Only a move may write a locked version again, and it verifies its copy.
-func checkReplacement(ctx context.Context, bucket, object, versionID string, opts ObjectOptions) error {
+func checkReplacement(ctx context.Context, bucket, object, versionID string, meta map[string]string, opts ObjectOptions) error {
 	store := newObjectLayerFn()
 	if opts.DataMovement || store == nil || !mayHaveLocks(bucket) {
 		return nil
@@ -149,9 +150,39 @@ func checkReplacement(ctx context.Context, bucket, object, versionID string, opt
 	case err != nil:
 		return err
 	}
-	if err = checkRemoval(version, nil); err != nil && version.ModTime.Equal(opts.MTime) {
-		return PreConditionFailed{} // A source takes this for a version that has already arrived.
+	if err = checkRemoval(version, nil); err == nil || !version.ModTime.Equal(opts.MTime) {
+		return err
 	}
+	if meta[ReservedMetadataPrefixLower+ReplicaStatus] == replication.Replica.String() {
+		if err := updateResentReplica(ctx, store, version, meta, opts); err != nil {
+			return err
+		}
+	}
+	return PreConditionFailed{} // A source takes this for a version that has already arrived.
+}
+
+// updateResentReplica takes the tags, retention and legal hold of a version that arrives again.
+// A source sends the data with each such change if the ETags differ, as those of encrypted objects can.
+func updateResentReplica(ctx context.Context, store ObjectLayer, version ObjectInfo, meta map[string]string, opts ObjectOptions) error {
+	// A multipart or SSE-KMS upload brings no times. Its values count as the latest.
+	at := func(sent time.Time, name string) time.Time {
+		return cmp.Or(sent, stampOf(version.UserDefined, name), version.ModTime)
+	}
+	update := replicaUpdate{
+		tags: meta[xhttp.AmzObjectTagging], tagsAt: at(opts.ReplicationSourceTaggingTimestamp, TaggingTimestamp),
+		hold: objectlock.GetObjectLegalHoldMeta(meta).Status, holdAt: at(opts.ReplicationSourceLegalholdTimestamp, ObjectLockLegalHoldTimestamp),
+		retention: objectlock.GetObjectRetentionMeta(meta),
+	}
+	if update.retention.Mode.Valid() { // Only then has the handler checked the permission.
+		update.retentionAt = at(opts.ReplicationSourceRetentionTimestamp, ObjectLockRetentionTimestamp)
+	}
+	_, err := store.PutObjectMetadata(ctx, version.Bucket, version.Name, ObjectOptions{
+		VersionID: cmp.Or(version.VersionID, nullVersionID), NoLock: true,
+		EvalMetadataFn: func(stored *ObjectInfo, _ error) (ReplicateDecision, error) {
+			update.apply(stored.UserDefined, UTCNow())
+			return ReplicateDecision{}, nil
+		},
+	})
 	return err
 }
 

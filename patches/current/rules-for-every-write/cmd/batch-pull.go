@@ -8,32 +8,44 @@ import (
 	"net/http"
 
 	sse "github.com/minio/minio/internal/bucket/encryption"
+	objectlock "github.com/minio/minio/internal/bucket/object/lock"
 	"github.com/minio/minio/internal/crypto"
 	"github.com/minio/minio/internal/etag"
 	"github.com/minio/minio/internal/event"
 	"github.com/minio/minio/internal/hash"
+	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/sio"
 )
 
-// pulledWrite gives an object that a batch job pulls the rules of an upload: quota, default encryption and event.
+// pulledWrite gives an object that a batch job pulls the rules of an upload: quota, default retention, default encryption and event.
 type pulledWrite struct {
 	key   *crypto.ObjectKey // Nil without encryption.
 	sseS3 bool
 }
 
-// beginPull checks the quota, and adds the metadata of the bucket's encryption to opts.
+// beginPull checks the quota, and adds the metadata of the bucket's retention and encryption to opts.
 func beginPull(ctx context.Context, bucket, object string, size int64, multipart bool, opts *ObjectOptions) (pulledWrite, error) {
 	if err := enforceBucketQuotaHard(ctx, bucket, size); err != nil {
 		return pulledWrite{}, err
 	}
+	opts.UserDefined = cloneMSS(opts.UserDefined)
+	lock, err := globalBucketObjectLockSys.Get(bucket)
+	if err != nil {
+		return pulledWrite{}, err
+	}
+	if lock.Validity > 0 && !objectlock.GetObjectRetentionMeta(opts.UserDefined).Mode.Valid() {
+		setRetention(opts.UserDefined, lock.Mode, UTCNow().Add(lock.Validity))
+	}
 	request := (&http.Request{Header: http.Header{}}).WithContext(ctx)
 	config, _ := globalBucketSSEConfigSys.Get(bucket)
 	config.Apply(request.Header, sse.ApplyOptions{AutoEncrypt: globalAutoEncryption})
+	if opts.UserDefined[xhttp.AmzServerSideEncryption] != "" && GlobalKMS != nil && !crypto.Requested(request.Header) {
+		request.Header.Set(xhttp.AmzServerSideEncryption, xhttp.AmzEncryptionAES) // It is encrypted at its source.
+	}
+	crypto.RemoveSSEHeaders(opts.UserDefined)
 	if !crypto.Requested(request.Header) {
 		return pulledWrite{}, nil
 	}
-	opts.UserDefined = cloneMSS(opts.UserDefined)
-	crypto.RemoveSSEHeaders(opts.UserDefined)
 	if err := setEncryptionMetadata(request, bucket, object, opts.UserDefined); err != nil {
 		return pulledWrite{}, err
 	}

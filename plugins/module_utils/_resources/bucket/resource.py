@@ -390,13 +390,11 @@ def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> li
 
 
 def _denies_for_users(document: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return a bucket policy's Deny statements as IAM statements, unless they narrow its Allow."""
-    statements = document.get("Statement", ())
-    allowed = {name for one in statements if one["Effect"] == "Allow" for name in one["Action"]}
+    """Return a bucket policy's Deny statements as IAM statements."""
     return [
         {key: value for key, value in one.items() if key != "Principal"}
-        for one in statements
-        if one["Effect"] == "Deny" and not set(one["Action"]) <= allowed
+        for one in document.get("Statement", ())
+        if one["Effect"] == "Deny"
         # The Deny that `access` adds.
         if not all("/.." in name for name in one.get("Resource") or [""])
     ]
