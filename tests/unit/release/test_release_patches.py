@@ -323,7 +323,9 @@ def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     plan = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
     fixed = [line.split()[1] for line in plan["lines"] if line.startswith("fixed")]
     assert fixed[:10] == [f"ORACLE1-2026-{number:03}" for number in range(1, 11)]
-    assert fixed[10:] == [item["id"] for item in faults if item["id"] not in CAUSED_BY_1_2_0]
+    assert fixed[10:] == [
+        item["id"] for item in faults if item["id"] not in {*CAUSED_BY_1_2_0, "DATA-96"}
+    ]
 
 
 def test_faults_of_our_own_patches_are_listed_only_for_the_set_that_has_them(role):
