@@ -168,7 +168,7 @@ def test_missing_library_error_names_the_library_and_the_fix(server, monkeypatch
     assert (
         result["failed"]
         and "urllib3" in result["msg"]
-        and "installed with the minio library" in result["msg"]
+        and "pip install -r requirements.txt" in result["msg"]
     )
 
 

@@ -42,7 +42,7 @@ func (l *load) createBucket(b *dataBucket) {
 		}
 	}
 	for _, s := range settingsOf(b) {
-		k := l.add("bucket setting", b.name+"?"+s.parameter, Semantics{}, s)
+		k := l.add("bucket setting", b.name+"?"+s.parameter, Semantics{Announced: true}, s)
 		l.permanent = append(l.permanent, k)
 		s.perform(l, k, l.cluster.nodes[0], Op{Verb: Put, Value: k.newValue()})
 		if k.Ops[0].Outcome != Done {

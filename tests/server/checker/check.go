@@ -124,6 +124,9 @@ func operations(h *History, r *Register, ops []Op, answers int) (history []porcu
 		if r.Cached && !op.writes() {
 			op.Call = allowCachedReads(h, r, op)
 		}
+		if r.Announced && !op.writes() {
+			op.Call = allowReadDuringWrite(r, op)
+		}
 		history = append(history, porcupine.Operation{Input: op, Call: int64(op.Call), Return: int64(op.Return)})
 		if r.DisablesFirst && op.Verb == Delete {
 			op.Verb = Disable
@@ -140,6 +143,22 @@ func unobserved(r *Register, put Op, ops []Op) bool {
 		plain := op.If == 0 && (op.Verb == Put || op.Verb == Delete || op.Verb == Get || op.Verb == List)
 		return !plain || !op.writes() && op.Value == put.Value
 	})
+}
+
+// allowReadDuringWrite lets a read miss a write that has no response yet, even if another node
+// already shows it. The read must still show every write that was answered before it.
+func allowReadDuringWrite(r *Register, read Op) time.Duration {
+	earliest, answered := read.Call, time.Duration(0)
+	for _, write := range r.Ops {
+		switch {
+		case !write.writes():
+		case write.Return < read.Call:
+			answered = max(answered, write.Return+1)
+		default:
+			earliest = min(earliest, write.Call)
+		}
+	}
+	return max(earliest, answered)
 }
 
 // allowCachedReads returns the earliest time whose state a read may legally return. Slightly stale

@@ -16,6 +16,7 @@ var (
 	versioned = Semantics{Versioned: true}
 	retained  = Semantics{Versioned: true, DefaultRetention: true}
 	cached    = Semantics{Cached: true}
+	announced = Semantics{Announced: true}
 	account   = Semantics{Cached: true, DisablesFirst: true}
 	attach    = Op{Verb: SetTag, Value: 2}
 	cutShort  = Op{Verb: Delete, Outcome: Failed}
@@ -111,6 +112,8 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 		"retention is shortened":                 {sequence(versioned, put(1), Op{Verb: SetRetention, Value: 5}, Op{Verb: SetRetention, Value: 4}), wrongWrite},
 		"corrupt content":                        {sequence(plain, put(1), get(1).is(Invalid)), invalidReply},
 		"503 at the end":                         {sequence(plain, put(1), get(0).is(Failed).final()), notReadable},
+		"stale bucket setting in a partition":    {partitioned(sequence(announced, put(1), put(2), get(1)), 1, 15, 35), wrongRead},
+		"stale bucket setting beside a write":    {sequence(announced, put(1), put(3).during(15, 40), put(2).during(20, 21), get(1).during(25, 26)), wrongRead},
 		"stale cache on a healthy cluster":       {sequence(cached, put(1), put(2), get(1)), wrongRead},
 		"stale cache long after a partition":     {partitioned(sequence(cached, put(1), put(2), get(1).during(40, 41)), 1, 15, 25), wrongRead},
 		"stale cache on an unaffected node":      {partitioned(sequence(cached, put(1), put(2), get(1)), 2, 15, 35), wrongRead},
@@ -139,6 +142,7 @@ func TestBadHistoryViolatesItsRule(t *testing.T) {
 func TestGoodHistoryPasses(t *testing.T) {
 	hold, deleteFirst := Op{Verb: SetHold, Version: 1, Value: 1}, Op{Verb: DeleteVersion, Version: 1}
 	for name, history := range map[string]*History{
+		"bucket setting reaches nodes in turn":     sequence(announced, put(1), put(2).during(20, 30), get(2).during(21, 22), get(1).during(23, 24).on(3)),
 		"concurrent writes in any order":           sequence(plain, put(1).during(1, 4), put(2).during(2, 3), get(1)),
 		"failed write has no effect":               sequence(plain, put(1), put(2).is(Failed), get(1), put(3).when(1)),
 		"failed write takes effect late":           sequence(plain, put(1), put(2).is(TimedOut), get(1), get(2)),

@@ -80,6 +80,7 @@ type Semantics struct {
 	Versioned        bool
 	DefaultRetention bool // new versions get the retention 1
 	Cached           bool // nodes respond from an in-memory cache: see allowCachedReads
+	Announced        bool // a write reaches the nodes one by one, and all before its response
 	DisablesFirst    bool // a Delete disables the key, then removes it; it may fail in between
 }
 
