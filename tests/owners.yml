@@ -62,7 +62,8 @@ alerts:
 clients: [tests/clients/*, "docs/{applications,notifications}.md"]
 sso: [tests/sso/*, docs/sign_on.md, plugins/module_utils/_resources/identity.py, "tests/support/{ldap,oidc}.py"]
 
-molecule-default: [molecule/default/*, molecule/shared/converge.yml, roles/minio_preflight/*, "playbooks/{preflight,verify}.yml", plugins/lookup/preflight_options.py]
+molecule-default:
+  [molecule/default/*, molecule/shared/converge.yml, roles/minio_preflight/*, "playbooks/{preflight,verify}.yml", plugins/lookup/preflight_options.py]
 # The code that all playbooks share.
 molecule-full:
   - roles/minio_{backup,cluster,grafana,host,lb,prometheus,server,tls,watchdog}/*

@@ -14,7 +14,8 @@ bugfixes:
   - server - a metadata change beside an upload no longer gives the new data the old ETag or size (DATA-95).
   - >-
     server - in 1.4.0, an overwrite broke off a download of several parts, and wget and rclone resumed it with the new object, without
-    an error (DATA-96). A write waits for the end of a download again, as in 1.3.0. ``If-Range`` is honoured, and a read error aborts a compressed response (DATA-97).
+    an error (DATA-96). A write waits for the end of a download again, as in 1.3.0.
+    ``If-Range`` is honoured, and a read error aborts a compressed response (DATA-97).
   - server - all ranges of compressed, encrypted objects can be read (DATA-98).
   - server - a bucket has its object lock from the moment it is visible, also after a crash (DATA-99).
   - >-
