@@ -51,12 +51,12 @@ def from_suite(package: str, suite: str) -> Path:
     target = CACHE / f"{package}-{suite}"
     script = """
         mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -1)
-        mirror=${mirror:-http://deb.debian.org/debian}  # On Ubuntu.
-        echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $1 main" > list
-        own="-qq -o Dir::Etc::sourcelist=$PWD/list -o Dir::Etc::sourceparts=- -o Dir::State::lists=$PWD/lists -o Dir::Cache=$PWD"
-        apt-get $own update; apt-get $own download "$0/$1"; dpkg -x "$0"_*.deb new; mv new root
+        rm -rf new
+        # Ubuntu has no such mirror, so mmdebstrap takes its default there.
+        mmdebstrap --quiet --variant=extract --include="$0" "$1" new $mirror
+        mv new root
     """
     if not (target / "root").exists():
-        (target / "lists/partial").mkdir(parents=True, exist_ok=True)
+        target.mkdir(parents=True, exist_ok=True)
         subprocess.run(["sh", "-ec", script, package, suite], cwd=target, check=True)
     return target / "root"
