@@ -1,7 +1,7 @@
 ---
 # Imported by other playbooks: uninstall services from hosts that left an inventory group, before a firewall change blocks these hosts.
 - name: Find hosts that were removed from an inventory group
-  hosts: "{{ '!all' if groups['minio_leaving'] is defined else 'minio_server:minio_lb:minio_monitoring' }}"
+  hosts: "{{ '!all' if groups['minio_leaving'] is defined and __minio_members_changed is not defined else 'minio_server:minio_lb:minio_monitoring' }}"
   strategy: linear
   gather_facts: false
   any_errors_fatal: true
@@ -30,5 +30,5 @@
         tasks_from: leave
         apply:
           tags: [always]
-      when: __minio_leaver is not defined
+      when: __minio_leaver is not defined or __minio_members_changed is defined
       tags: [always]

@@ -68,8 +68,17 @@
   roles:
     - role: oracle1.minio.minio_lb
 
-- name: Update monitoring
-  ansible.builtin.import_playbook: monitoring.yml
+- name: Deploy the watchdog
+  hosts: minio_server:minio_lb
+  strategy: linear
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: oracle1.minio.minio_watchdog
+
+- name: Update monitoring and backups
+  ansible.builtin.import_playbook: _services.yml
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

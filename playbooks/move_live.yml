@@ -31,8 +31,8 @@
   ansible.builtin.import_playbook: configure.yml
   when: minio_move_unlink | default(false) | bool
 
-- name: Install monitoring
-  ansible.builtin.import_playbook: monitoring.yml
+- name: Update monitoring and backups
+  ansible.builtin.import_playbook: _services.yml
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

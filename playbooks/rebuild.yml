@@ -33,8 +33,8 @@
       vars:
         __minio_recovery_step: rebuild
 
-- name: Install monitoring
-  ansible.builtin.import_playbook: monitoring.yml
+- name: Update monitoring and backups
+  ansible.builtin.import_playbook: _services.yml
   vars:
     __minio_is_part: true
 

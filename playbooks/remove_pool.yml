@@ -1,6 +1,6 @@
 ---
 # Remove a pool that decommission.yml has emptied. First delete it from minio_server_pools, and move hosts without another pool from the group minio_server
-# to the group minio_decommissioned. MinIO is stopped on these hosts. Their drives are not wiped.
+# to the group minio_decommissioned. Their services are stopped and uninstalled. Their drives are not wiped.
 #   ansible-playbook playbooks/remove_pool.yml -i inventories/prod
 - name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
@@ -70,6 +70,11 @@
         name: oracle1.minio.minio_server
         tasks_from: healer
 
+    - name: Update mc
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_server
+        tasks_from: client
+
 - name: Stop the nodes of the pool
   hosts: minio_decommissioned
   strategy: linear
@@ -81,8 +86,37 @@
         name: oracle1.minio.minio_server
         tasks_from: stop
 
-- name: Update monitoring
-  ansible.builtin.import_playbook: monitoring.yml
+# The pool's hosts were spared while they were in the volume list. Now they leave like any other host, and the firewalls can block them.
+- name: Find the hosts that have left with the pool
+  ansible.builtin.import_playbook: _begin.yml
+  vars:
+    __minio_needs: all
+    __minio_members_changed: true
+
+- name: Uninstall their services, and update the other hosts
+  ansible.builtin.import_playbook: prepare.yml
+  vars:
+    __minio_members_changed: true
+
+- name: Update the load balancers
+  hosts: minio_lb
+  strategy: linear
+  gather_facts: false
+  become: true
+  roles:
+    - role: oracle1.minio.minio_lb
+
+- name: Deploy the watchdog
+  hosts: minio_server:minio_lb
+  strategy: linear
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: oracle1.minio.minio_watchdog
+
+- name: Update monitoring and backups
+  ansible.builtin.import_playbook: _services.yml
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -60,14 +60,18 @@
   roles:
     - role: oracle1.minio.minio_lb
 
-- name: Deploy the node's watchdog
-  hosts: "{{ minio_topology_host | default('minio_server') }}"
+- name: Deploy the watchdog
+  hosts: minio_server:minio_lb
   strategy: linear
   gather_facts: false
   become: true
   any_errors_fatal: true
   roles:
     - role: oracle1.minio.minio_watchdog
+
+# Before the heal, which can take hours or fail.
+- name: Update monitoring and backups
+  ansible.builtin.import_playbook: _services.yml
 
 - name: Heal the node's drives
   hosts: minio_server
@@ -81,9 +85,6 @@
         tasks_from: drives/heal
       vars:
         __minio_topology_healed: "{{ __minio_topology_node_drives }}"
-
-- name: Update monitoring
-  ansible.builtin.import_playbook: monitoring.yml
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

@@ -12,8 +12,8 @@
   vars:
     __minio_is_part: true
 
-- name: Update the credentials of the monitoring services
-  ansible.builtin.import_playbook: monitoring.yml
+- name: Update the credentials of the monitoring services and of the backups
+  ansible.builtin.import_playbook: _services.yml
   vars:
     __minio_is_part: true
 

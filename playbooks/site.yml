@@ -11,13 +11,10 @@
   vars:
     __minio_is_part: true
 
-- name: Install monitoring
-  ansible.builtin.import_playbook: monitoring.yml
+- name: Update monitoring and backups
+  ansible.builtin.import_playbook: _services.yml
   vars:
     __minio_is_part: true
-
-- name: Put OS updates into effect
-  ansible.builtin.import_playbook: _refresh.yml
 
 - name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml

@@ -43,6 +43,11 @@ options:
     type: str
     default: ""
     version_added: 1.2.0
+  services:
+    description: The systemd units that should run on this host. Needs root.
+    type: list
+    elements: str
+    version_added: 1.5.0
   acme:
     description: Check the public certificate that the load balancer on this host serves.
     type: dict
@@ -158,6 +163,14 @@ vip_interfaces:
   returned: with O(vip)
   type: dict
   version_added: 1.5.0
+services:
+  description:
+    - C(faults) says what is wrong with each unit of O(services) that is not running and enabled.
+    - C(backup_host) is that host's name as recorded here, and C(backup_timer) the fault of this
+      host's backup timer. Either can be an empty string.
+  returned: with O(services)
+  type: dict
+  version_added: 1.5.0
 acme:
   description: State of the public certificate.
   returned: with O(acme)
@@ -226,6 +239,7 @@ from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.oracle1.minio.plugins.module_utils._converge import services
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import acme, system
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import vip as free_address
 from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain, targets
@@ -280,6 +294,7 @@ def main() -> None:
             "unit": {"type": "str"},
             "peers": {"type": "list", "elements": "str", "default": []},
             "vip": {"type": "str", "default": ""},
+            "services": {"type": "list", "elements": "str"},
             "acme": {
                 "type": "dict",
                 "options": {
@@ -309,6 +324,10 @@ def main() -> None:
         scraped = targets.settled(server, **module.params["prometheus"])
         module.exit_json(changed=False, prometheus=scraped)
     result = probe(*where)
+    if module.params["services"] is not None:
+        result["services"] = services.state(
+            lambda argv: module.run_command(argv, check_rc=True)[1], module.params["services"]
+        )
     if module.params["acme"]:
         result["acme"] = acme.state(**module.params["acme"], timeout=server.timeout)
     if not result["ok"] and module.params["unit"]:

@@ -58,6 +58,14 @@ member:
       description: The VIP that the host's keepalived is configured with, or an empty string.
       type: str
       version_added: 1.5.0
+    backup:
+      description:
+        - C(host) is the backup host as recorded here, or an empty string. C(timer) says whether
+          this host has the backup timer.
+        - C(metrics) says whether it has the node exporter's textfile directory, and C(unreported)
+          whether that directory lacks the result of a backup.
+      type: dict
+      version_added: 1.5.0
 """
 
 from ansible.module_utils.basic import AnsibleModule

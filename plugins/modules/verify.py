@@ -153,6 +153,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_services import (
     check_public_names,
+    check_services,
     check_targets,
     tolerate,
 )
@@ -191,6 +192,7 @@ def main() -> None:
         }
     )
     checks = check_probes(wanted, params["probes"]) if params["probes"] else []
+    checks += check_services(params["probes"])
     checks += check_public_names(params["probes"], wanted.certificate_days)
     checks += check_targets(params["monitors"])
     # Before the first request, which fails if the server's configuration is lost.

@@ -11,6 +11,7 @@ import os
 import signal
 import subprocess
 import sys
+import time
 
 from tests.modules.test_drift_access import configure
 from tests.support import ROOT
@@ -95,6 +96,14 @@ def backup_fails(monitor, _nodes):
 def backups_stop(monitor, _nodes):
     assert not _backup(monitor, 2)
     yield ["No successful backup of oracle1 on minio2 in the last 0.01 hours"]
+
+
+def backup_host_reinstalled(monitor, _nodes):
+    assert not _backup(monitor, 2)
+    # Several scrapes, and less than the wait of MinioBackupTooOld.
+    time.sleep(120 * monitor.pace)
+    (monitor.folder / "2/backup.prom").unlink()
+    yield ["No host of oracle1 makes backups"]
 
 
 def drift_and_no_further_check(monitor, nodes):

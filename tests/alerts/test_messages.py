@@ -22,13 +22,14 @@ TOGETHER = [
     "event_receiver_fails audit_receiver_fails tier_hangs replica_off".split(),
     "bucket_near_quota cluster_at_85_percent object_left_on_one_drive one_rare_operation_fails".split(),
     "wrong_keys too_many_requests replica_refuses_writes many_requests_fail".split(),
-    [name for name in TABLE if name in vars(host_faults)],
+    [name for name in TABLE if name in vars(host_faults) and name != "backup_host_reinstalled"],
 ]
 CASES = TOGETHER + [[name] for name in TABLE if not any(name in case for case in TOGETHER)]
 # Thresholds of hours or thousands of objects, lowered for the fault that must reach them.
 LIMITS = {
     "scanner_stops": {"scanner_hours": 0.3, "usage_hours": 0.6},
     "backups_stop": {"backup_hours": 0.01, "drift_hours": 0.01},
+    "backup_host_reinstalled": {"backup_hours": 0.01},
     "new_drive_heals_slowly": {"heal_hours": 0.1},
     "replica_too_slow": {"replication_backlog": 5},
     "tier_hangs": {"ilm_backlog": 5},

@@ -38,7 +38,7 @@ usual:
     host_facts: {facts: {client: "", certificates: {ca: "", extra: "", certificate: "", key_is_newer: false, authorities: [], files: []}}}
     host_refresh: {deferred: false}
     manifest_info: {manifest: {buckets: [], service_accounts: [{access_key: old, user: ocr}]}}
-    member_info: {member: {record: {}, written: 0, nodes: [], installed: false, parts: []}}
+    member_info: {member: {record: {}, written: 0, nodes: [], installed: false, parts: [], backup: {host: "", timer: false, metrics: false, unreported: false}}}
     port_probe: {all_open: true}
     restore: {restore: {problems: []}}
     running_servers_info: {servers: []}

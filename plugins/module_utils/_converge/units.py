@@ -114,8 +114,7 @@ def settle(run: Run, names: Sequence[str]) -> tuple[list[dict[str, str]], list[s
         ended = [
             name
             for name, before, now in zip(names, first, found)
-            if _restarts(now) - _restarts(before) > (name in again)
-            or not (_runs(now) or _begins_again(now))
+            if _restarts(now) - _restarts(before) > (name in again) or not is_up(now)
         ]
         if ended or not any(_is_young(now) or _begins_again(now) for now in found):
             return found, ended
@@ -148,6 +147,11 @@ def stale(units: Iterable[Mapping[str, Any]], found: Iterable[State]) -> list[di
         if _is_younger(read["files"], read["stamp"], state)
         or (read["state"] == "restarted" and _lacks_group(state))
     ]
+
+
+def is_up(state: State) -> bool:
+    """Whether the unit runs, or has exited to pick up changed files and is about to restart."""
+    return _runs(state) or _begins_again(state)
 
 
 def _runs(state: State) -> bool:

@@ -18,6 +18,9 @@ from .running_servers import expand
 
 RECORD = "/etc/oracle1-minio-members.json"
 KEEPALIVED = "/etc/keepalived/minio_lb.conf"
+BACKUP_HOST = "/etc/oracle1-minio-backup-host"
+BACKUP_TIMER = "oracle1-minio-backup.timer"
+TEXTFILES = "/var/lib/prometheus/node-exporter"
 UNITS = ownership.UNITS
 _HOST = re.compile(r"^https?://\[?(.*?)\]?(?::\d+)?/")
 
@@ -35,6 +38,18 @@ def found() -> dict[str, Any]:
         "installed": ours and bool(pools),
         "parts": parts(),
         "vip": vip(system.read_text(KEEPALIVED)),
+        "backup": backup(),
+    }
+
+
+def backup() -> dict[str, Any]:
+    """Return this host's part of the backup schedule, as the role minio_backup has left it."""
+    metrics = os.path.isdir(TEXTFILES)
+    return {
+        "host": system.read_text(BACKUP_HOST).strip(),
+        "timer": os.path.exists(f"{UNITS}/{BACKUP_TIMER}"),
+        "metrics": metrics,
+        "unreported": metrics and not os.path.exists(f"{TEXTFILES}/oracle1_minio_backup.prom"),
     }
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The checks of verify.yml for the services around MinIO: public certificates and Prometheus.
+"""The checks of verify.yml for the services around MinIO: units, public certificates, Prometheus.
 
 They evaluate results of the module endpoint_info, by host. No I/O.
 """
@@ -18,6 +18,32 @@ Results = Mapping[str, Any]
 
 def _check(name: str, problems: list[str], warnings: list[str], detail: str) -> dict[str, Any]:
     return check(name, problems, "; ".join([detail, *(f"WARNING: {one}" for one in warnings)]))
+
+
+def check_services(probes: Results) -> list[dict[str, Any]]:
+    """Check that each host runs the collection's services, and the backup host its timer."""
+    states = {
+        host: seen["services"] for host, seen in probes.items() if seen and "services" in seen
+    }
+    if not states:
+        return []
+    faults = [
+        f"{unit} is {fault} on {host}"
+        for host, state in states.items()
+        for unit, fault in state["faults"].items()
+    ]
+    named = sorted({state["backup_host"] for state in states.values()} - {""})
+    timers = [host for host, state in states.items() if not state["backup_timer"]]
+    if not timers:
+        faults += [
+            f"the backup timer is {states[host]['backup_timer']} on {host}"
+            for host in named
+            if host in states
+        ]
+    detail = f"all run on {first(list(states))}"
+    if timers or named:
+        detail += f"; backups are scheduled on {', '.join(timers or named)}"
+    return [check("services", [f"{first(faults)}; run site.yml"] if faults else [], detail)]
 
 
 def check_public_names(probes: Results, certificate_days: int) -> list[dict[str, Any]]:

@@ -130,6 +130,7 @@ def check(
         rules.check_hosts(
             valid, values, {member for members in groups.values() for member in members}, problems
         )
+        rules.check_backup_host(values, groups.get("minio_decommissioned") or [], problems)
         rules.check_networks(valid, values, problems)
         rules.check_monitoring(set(valid), values, problems)
         _check_names(found, problems, warnings)

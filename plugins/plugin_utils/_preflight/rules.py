@@ -235,7 +235,7 @@ TEXTS = (
     ),
     like(
         r"minio_backup_schedule",
-        r"[\w \t:*,./~+@-]+\n?",
+        r"([\w \t:*,./~+@-]+\n?)?",
         'use one systemd calendar event on one line, for example "*-*-* 02:30:00"',
     ),
     like(
@@ -347,6 +347,14 @@ def check_hosts(valid: Sequence[str], values: Data, hosts: set[str], problems: l
                 for host in named
                 if str(host) not in hosts
             ]
+
+
+def check_backup_host(values: Data, decommissioned: Sequence[str], problems: list[str]) -> None:
+    if (host := values.get("minio_backup_host")) in decommissioned:
+        problems.append(
+            f"minio_backup_host is {host}, which is in the group minio_decommissioned, so the "
+            "backups would end; name a node that stays, or remove the variable"
+        )
 
 
 def check_networks(valid: Sequence[str], values: Data, problems: list[str]) -> None:

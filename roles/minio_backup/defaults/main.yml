@@ -1,12 +1,12 @@
 ---
-# The host that makes the scheduled backups. The default is a MinIO node: it has the root credentials anyway, so storing the
+# The host that makes the scheduled backups. The default is the first node that is up: it has the root credentials anyway, so storing the
 # backup account's key there adds no risk.
 minio_backup_host: "{{ minio_server_hosts | first }}"
 
 # Directory on minio_backup_host in which the backups are stored.
 minio_backup_dir: /var/backups/minio
 
-# Backup schedule, in systemd's OnCalendar format.
+# Backup schedule, in systemd's OnCalendar format. Empty turns the backups off.
 minio_backup_schedule: "*-*-* 02:30:00"
 
 # Retention. A backup is deleted once it is older than minio_backup_keep_days, but the newest minio_backup_keep backups always stay.

@@ -10,14 +10,15 @@ argument_specs:
     options:
       minio_backup_host:
         description: >-
-          The host that makes the scheduled backups, by default the first node. The timer is removed from the other nodes, but their backups are kept.
+          The host that makes the scheduled backups, by default the first node that is up. The timer is removed from the other nodes,
+          but their backups are kept.
         type: str
       minio_backup_dir:
         description: Directory for the backups on the backup host.
         type: str
         default: /var/backups/minio
       minio_backup_schedule:
-        description: Backup schedule, in systemd's OnCalendar format.
+        description: Backup schedule, in systemd's OnCalendar format. If it is empty, C(site.yml) turns the backups off.
         type: str
         default: "*-*-* 02:30:00"
       minio_backup_keep:
@@ -80,6 +81,10 @@ argument_specs:
         description: Whether to restore into a cluster that already has buckets, users or groups.
         type: bool
         default: false
+
+  resume:
+    short_description: Internal. Apply the schedule, if the cluster has ever had one
+    description: For the roles and playbooks of this collection.
 
   run:
     short_description: Internal. Make a backup now, if scheduled backups are installed

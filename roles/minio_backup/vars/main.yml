@@ -1,10 +1,16 @@
 ---
-# The host that makes the backups. Unless the user sets minio_backup_host, it is the node that was
-# listed first at installation, so reordering the inventory does not move the backups. hostvars
+# The host that makes the backups. Unless the user sets minio_backup_host, it is the first node that is up,
+# in the order of the installation, so reordering the inventory does not move the backups. hostvars
 # shows whether the user set the variable, because it omits role defaults.
 __minio_backup_host: >-
   {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
-  else __minio_nodes | select('in', minio_server_hosts) | first | default(minio_backup_host) }}
+  else __minio_nodes | select('in', minio_server_hosts) | reject('in', __minio_down) | first | default(minio_backup_host) }}
+
+__minio_backup_is_off: "{{ not minio_backup_schedule }}"
+# The two traces of an earlier backup.yml: a timer or a record on any node, and the account with this cluster's secret key.
+__minio_backup_states: "{{ ansible_play_hosts | map('extract', hostvars, ['__minio_backup_seen', 'member', 'backup']) }}"
+__minio_backup_is_recorded: "{{ (__minio_backup_states | selectattr('timer') + __minio_backup_states | selectattr('host')) | length > 0 }}"
+__minio_backup_has_account: "{{ 'unchanged' in __minio_backup_lookup.results | default([]) | rejectattr('kind', 'eq', 'policy') | map(attribute='action') }}"
 
 __minio_backup_packages: {Debian: [openssl], RedHat: [openssl]}
 __minio_backup_program_dir: /usr/local/lib/oracle1-minio-backup
@@ -28,6 +34,27 @@ __minio_backup_files:
     content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"
   - path: "{{ __minio_backup_timer_file }}"
     content: "{{ lookup('oracle1.minio.template', 'timer.j2') }}"
+__minio_backup_stopped: [{name: "{{ __minio_backup_unit }}.timer", state: stopped}]
+__minio_backup_removed:
+  - {path: "{{ __minio_backup_program_dir }}", state: absent}
+  - {path: "{{ __minio_backup_settings_file | dirname }}", state: absent}
+  - {path: "/etc/systemd/system/{{ __minio_backup_unit }}.service", state: absent}
+  - {path: "{{ __minio_backup_timer_file }}", state: absent}
+  - {path: "{{ __minio_backup_metrics_dir }}/oracle1_minio_backup.prom", state: absent}
+# Every node records the schedule, so that it outlives the backup host: a file with that host's name, and a metric for MinioBackupMissing.
+__minio_backup_record_file: /etc/oracle1-minio-backup-host
+__minio_backup_schedule_metric: "{{ __minio_backup_metrics_dir }}/oracle1_minio_backup_schedule.prom"
+__minio_backup_records: "{{ [__minio_backup_record] + ([__minio_backup_metric] if __minio_backup_seen.member.backup.metrics else []) }}"
+__minio_backup_record:
+  path: "{{ __minio_backup_record_file }}"
+  state: "{{ 'absent' if __minio_backup_is_off else 'file' }}"
+  content: "{{ __minio_backup_host }}\n"
+__minio_backup_metric:
+  path: "{{ __minio_backup_schedule_metric }}"
+  content: |
+    # HELP oracle1_minio_backup_scheduled Whether the cluster should make backups.
+    # TYPE oracle1_minio_backup_scheduled gauge
+    oracle1_minio_backup_scheduled{cluster="{{ minio_cluster_name }}"} {{ 0 if __minio_backup_is_off else 1 }}
 # Directory of node_exporter's textfile collector. No metrics are written if it does not exist.
 __minio_backup_metrics_dir: /var/lib/prometheus/node-exporter
 # Path on the controller to which a restore fetches the backup, still encrypted.

@@ -81,6 +81,9 @@ argument_specs:
       __minio_destroys:
         description: Set by destroy.yml, which may remove the last load balancer.
         type: bool
+      __minio_members_changed:
+        description: Set by remove_pool.yml, to query the hosts again after it has removed the pool.
+        type: bool
   leavers:
     short_description: Internal. Add hosts with components to remove to the group minio_leaving
     description: For the roles and playbooks of this collection.

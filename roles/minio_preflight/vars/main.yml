@@ -2,9 +2,10 @@
 # Which hosts the playbook needs to be reachable: `all`, `quorum`, `any` or `api` (see meta/argument_specs.yml). Playbooks that make changes set __minio_needs.
 __minio_preflight_needs: "{{ __minio_needs | default('all') }}"
 # Whether to check now which hosts are reachable. The first playbook of a run does this. If that
-# playbook is read-only or only calls the API, a later playbook that changes hosts checks again.
+# playbook is read-only or only calls the API, a later playbook that changes hosts checks again. So does one that has changed the members.
 __minio_preflight_is_due: >-
-  {{ __minio_run is not defined or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
+  {{ __minio_run is not defined or __minio_members_changed is defined
+  or (__minio_needs is defined and __minio_run.needs not in ['all', 'quorum', 'any', __minio_needs]) }}
 # Whether this run can change hosts, and so must lock the cluster against concurrent runs.
 __minio_preflight_changes: >-
   {{ __minio_needs is defined and not ansible_check_mode and __minio_changing_tags | length > 0 }}

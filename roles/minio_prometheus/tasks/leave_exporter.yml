@@ -1,6 +1,10 @@
 ---
-- name: leave_exporter | Stop the collector and the node exporter
+- name: leave_exporter | Remove the collector, and stop the node exporter
   oracle1.minio.host:
     units:
       - {name: oracle1-minio-collect.timer, state: stopped}
       - {name: prometheus-node-exporter.service, state: stopped}
+    # A disabled timer would count as configuration drift if the host joins again.
+    files:
+      - {path: "{{ __minio_prometheus_collector_units[0] }}", state: absent}
+      - {path: "{{ __minio_prometheus_collector_units[1] }}", state: absent}

@@ -6,6 +6,7 @@
     unit: "{{ 'minio.service' if __minio_is_server else 'nginx.service' }}"
     peers: "{{ __minio_nodes if __minio_is_server and __minio_nodes | length > 1 else [] }}"
     vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
+    services: "{{ __minio_report_services | dict2items | selectattr('value') | map(attribute='key') }}"
     acme: >-
       {{ {'names': minio_lb_acme_names, 'port': minio_lb_port | int, 'directory': __minio_lb_acme_dir}
       if __minio_is_balancer and minio_lb_acme_names else omit }}

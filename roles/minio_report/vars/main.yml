@@ -9,12 +9,25 @@ __minio_report_all_serve: >-
 __minio_report_monitors: "{{ ansible_play_hosts_all | select('in', __minio_monitors) | list }}"
 # The hosts with a health check URL: all but those that only monitor.
 __minio_report_probed: "{{ ansible_play_hosts_all | reject('in', __minio_monitors | difference(__minio_servers + __minio_balancers)) | list }}"
+# Whether this host must run each of these systemd units. MinIO itself has the check `health`.
+__minio_report_services:
+  minio-healer.service: "{{ __minio_is_server and __minio_topology.drives > 1 and minio_server_auto_heal | default(true) | bool }}"
+  minio-watchdog.service: "{{ minio_watchdog_enabled | default(true) | bool }}"
+  minio-firewall.service: "{{ minio_firewall != 'none' }}"
+  minio-renew.timer: "{{ minio_tls_source == 'private_ca' and minio_tls_renew_years | default(5) | int > 0 }}"
+  nginx.service: "{{ __minio_is_balancer }}"
+  minio-lb-address.service: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
+  minio-lb-disk.timer: "{{ __minio_is_balancer }}"
+  minio-lb-acme.timer: "{{ __minio_is_balancer and minio_lb_acme_names | length > 0 }}"
+  prometheus-node-exporter.service: "{{ __minio_has_exporters }}"
+  oracle1-minio-collect.timer: "{{ __minio_has_exporters }}"
 # A run that changes the cluster, such as restart.yml, only warns of a part that it has not set up. Each part is known by a result that its role registers.
 __minio_report_warn_only: >-
   {% set hosts = ansible_play_hosts_all | map('extract', hostvars) -%}
   {{ [] if __minio_run is not defined or not __minio_changing_tags
   else ([] if hosts | selectattr('__minio_prometheus_kept', 'defined') else ['monitoring'])
-  + ([] if hosts | selectattr('__minio_lb_public', 'defined') else ['public names']) }}
+  + ([] if hosts | selectattr('__minio_lb_public', 'defined') else ['public names'])
+  + ([] if hosts | selectattr('__minio_backup_seen', 'defined') and 'all' in ansible_run_tags and not ansible_skip_tags else ['services']) }}
 # The first monitor, unless only another one has answered.
 __minio_report_monitor: >-
   {{ (__minio_monitors | map('extract', hostvars) | selectattr('__minio_report_probe.ok', 'defined') | map(attribute='inventory_hostname')

@@ -345,6 +345,13 @@ def test_valid_role_variable_values_cause_no_errors_or_warnings(values):
     assert check(**values) == ([], [])
 
 
+def test_backup_host_cannot_leave_with_its_pool():
+    found = {"minio2": preflight_options.collect({"minio_backup_host": "minio1"})}
+    groups = {"minio_server": ["minio2"], "minio_decommissioned": ["minio1"]}
+    (problem,), _warnings = preflight_options.check(found, groups)
+    assert mentions(problem, "minio_backup_host is minio1", "name a node that stays")
+
+
 def test_ports_conflict_only_on_hosts_that_run_both_services():
     assert check("lb1", minio_prometheus_node_port=9090) == ([], [])
     (problem,), _warnings = check("lb1", minio_prometheus_node_port=9010)

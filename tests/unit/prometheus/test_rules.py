@@ -70,6 +70,8 @@ def space(kind: str, mountpoint: str) -> str:
     return f"node_filesystem_{kind}_bytes" + c("node", node="lb1", mountpoint=mountpoint)
 
 
+BACKED_UP = "oracle1_minio_backup_last_success_timestamp_seconds" + c("node", node="minio1")
+SCHEDULED = "oracle1_minio_backup_scheduled" + c("node", node="minio2")
 DRIVE = {"cluster": "one", "node": "minio1", "drive": "/d"}
 SET = {"cluster": "one", "pool": "0", "set": "0"}
 ONLINE = "minio_cluster_health_erasure_set_online_drives" + c("minio-cluster", pool="0", set="0")
@@ -390,6 +392,13 @@ CASES: dict[str, Case] = {
         },
         labels={"cluster": "one", "node": "mon1"},
     ),
+    "MinioBackupMissing": Case(
+        {BACKED_UP: (0, None)},
+        steady={SCHEDULED: 1},
+        labels={"cluster": "one"},
+        window=27 * 3600,
+        step=300,
+    ),
     "MinioDriftFound": Case(
         {"oracle1_minio_drift_objects" + c("node", node="mon1"): (0, 3)},
         labels={"cluster": "one", "node": "mon1"},
@@ -592,6 +601,24 @@ def test_public_certificate_alerts_only_if_its_renewal_is_overdue(
     }
     check_firing("MinioCertificateExpiry", series, warning, tmp_path)
     check_firing("MinioCertificateExpiryCritical", series, critical, tmp_path)
+
+
+OLD, FRESH = f"{-2 * DAY}+0x8 stale", "1+0x8 stale"
+
+
+@pytest.mark.parametrize(
+    ("series", "fires"),
+    [
+        pytest.param({SCHEDULED: "1+0x80"}, True, id="Prometheus was lost with the host"),
+        pytest.param({BACKED_UP: OLD}, True, id="schedule of an earlier release"),
+        pytest.param({BACKED_UP: FRESH, SCHEDULED: "1+0x80"}, False, id="the host reboots"),
+        pytest.param({BACKED_UP: OLD, SCHEDULED: "1+0x8 0+0x72"}, False, id="turned off"),
+        pytest.param({BACKED_UP: "0+0x80", SCHEDULED: "1+0x80"}, False, id="backups fail"),
+        pytest.param({"up" + c("node"): "1+0x80"}, False, id="never scheduled"),
+    ],
+)
+def test_missing_backups_alert_only_if_they_are_due(series, fires, tmp_path):
+    check_firing("MinioBackupMissing", series, fires, tmp_path)
 
 
 HARMLESS = {
