@@ -1,5 +1,5 @@
 ---
-# Validate variables and hosts without changing anything. The variables of all hosts are validated before any host is contacted.
+# Validate variables and hosts without changing anything. The variables of all hosts are validated first, on the controller.
 #   ansible-playbook playbooks/preflight.yml -i inventories/prod
 - name: Check the inventory
   hosts: localhost

@@ -86,6 +86,12 @@
         name: oracle1.minio.minio_server
         tasks_from: stop
 
+    # Also on a host that stays as a load balancer or monitor.
+    - name: Remove the backup timer
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_backup
+        tasks_from: remove
+
 # The pool's hosts were spared while they were in the volume list. Now they leave like any other host, and the firewalls can block them.
 - name: Find the hosts that have left with the pool
   ansible.builtin.import_playbook: _begin.yml

@@ -45,6 +45,11 @@ member:
       description: The nodes in the order of this host's volume list.
       type: list
       elements: str
+    pools:
+      description: This host's volume list, as the volume arguments of each pool.
+      type: list
+      elements: list
+      version_added: 1.5.0
     installed:
       description: Whether this collection has configured a MinIO server here.
       type: bool

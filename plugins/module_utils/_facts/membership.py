@@ -35,6 +35,7 @@ def found() -> dict[str, Any]:
         "record": record(),
         "written": os.stat(RECORD).st_mtime if os.path.exists(RECORD) else 0,
         "nodes": nodes(pools) if ours else [],
+        "pools": pools if ours else [],
         "installed": ours and bool(pools),
         "parts": parts(),
         "vip": vip(system.read_text(KEEPALIVED)),

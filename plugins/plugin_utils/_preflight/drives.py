@@ -14,8 +14,9 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
 from .._topology.drive_plan import may_change
+from . import growth
 from . import pools as pool_list
-from .model import Check, Cluster, Facts, Findings
+from .model import Check, Cluster, Facts, Findings, Place
 
 # Signatures that blkid reports for a device with no mountable file system, such as an LVM or RAID
 # member.
@@ -23,9 +24,6 @@ CONTAINERS = frozenset(
     "LVM2_member linux_raid_member crypto_LUKS swap zfs_member ceph_bluestore ambivalent".split()
 )
 UNFIT = frozenset("tmpfs ramfs overlay nfs nfs4 cifs smb3 fuse.sshfs 9p vfat squashfs".split())
-
-# Identifies a drive: (host name, mount point).
-Place = tuple[str, str]
 
 
 def size(drive: Facts) -> int:
@@ -38,9 +36,9 @@ def _device_size(drive: Facts) -> int:
 
 
 def state(drive: Facts, may_format: bool) -> str:
-    """The drive's state for preflight's output, such as "in use" or "will be formatted"."""
+    """The drive's state for preflight's output, such as "empty" or "will be formatted"."""
     if drive["mounted"]:
-        return "in use" if drive["format_json"] else "empty"
+        return f"with {gb(drive['free'])} free" if drive["format_json"] else "empty"
     if not drive["device"]["block"]:
         return "missing"
     return (
@@ -303,21 +301,74 @@ def check_sizes(cluster: Cluster, found: Findings) -> None:
 
 def check_pools(cluster: Cluster, found: Findings) -> None:
     """Check that the inventory's pools match those on the drives and in MinIO's configuration."""
-    options = cluster.options
-    problems, warnings = compare_format(cluster.plan["pools"], by_place(cluster))
+    options, pools, drives = cluster.options, cluster.plan["pools"], by_place(cluster)
+    running = pool_list.running(cluster.nodes)
+    freed = _freed(running, drives)
+    blank = {place: {**drives[place], "format_json": None} for place in freed}
+    problems, warnings = compare_format(pools, {**drives, **blank})
+    # Old drives can rejoin as they are, but only as the complete pool that they were.
+    must_wipe = freed and compare_format(pools, drives) != (problems, warnings)
+    advice = growth.advice(growth.Layout(**options["layout"]), running) if options["layout"] else ""
+    if advice:
+        problems, warnings = [advice], []
     found.warnings.extend(warnings)
+    nodes = {
+        host: {**facts, "drives": [blank.get((host, one["path"]), one) for one in facts["drives"]]}
+        for host, facts in cluster.nodes.items()
+    }
     # Compare the pools with MinIO's configuration only if the drives' format.json showed no
     # problem. A changed pool would fail both checks, and the format.json message is more exact.
     found.problems.extend(
         problems
         or pool_list.compare(
             cluster.plan,
-            cluster.nodes,
+            nodes,
             options["pools_change"],
             options["renamed"],
             options["allow_outage"],
         )
     )
+    if must_wipe:
+        commands = "; ".join(
+            f"on {join(host for host, one in freed if one == path)}: `sudo find {path} -xdev "
+            "-mindepth 1 -delete`"
+            for path in dict.fromkeys(path for _host, path in freed)
+        )
+        found.problems.append(
+            f"{_names(freed)} {_are(freed)} left from a removed pool, whose format does not fit "
+            "the new one. Save any files that you still need from there, such as objects that "
+            f"decommission.yml has set aside. Then wipe the drives: {commands}"
+        )
+
+
+def _freed(running: Sequence[Facts], drives: Mapping[Place, Facts]) -> list[Place]:
+    """Return the drives that this cluster has formatted, but that none of its pools lists.
+
+    Drive IDs decide, so a drive under a new path or host name is never among them. Returns []
+    unless a format.json of every running pool is known.
+    """
+    held = _held(drives)
+    members = [[held[place] for place in growth.places([pool]) & held.keys()] for pool in running]
+    if not members or not all(members):
+        return []
+    formats = [content for pool in members for content in pool]
+    listed = {drive for content in formats for ids in content["sets"] for drive in ids}
+    deployments, used = {content["deployment_id"] for content in formats}, growth.places(running)
+    return [
+        place
+        for place, content in held.items()
+        if place not in used
+        and content["this"] not in listed
+        and deployments == {content["deployment_id"]}
+    ]
+
+
+def _held(drives: Mapping[Place, Facts]) -> dict[Place, Facts]:
+    return {
+        place: drive["format_json"]
+        for place, drive in drives.items()
+        if drive["mounted"] and drive["format_json"]
+    }
 
 
 def compare_format(
@@ -329,11 +380,7 @@ def compare_format(
     """
     problems: list[str] = []
     warnings: list[str] = []
-    held = {
-        place: drive["format_json"]
-        for place, drive in drives.items()
-        if drive["mounted"] and drive["format_json"]
-    }
+    held = _held(drives)
     _check_deployments(held, problems)
     _check_clones(held, problems)
     for number, pool in enumerate(pools, 1):
@@ -385,7 +432,9 @@ def _check_layout(
                 f"pool {number}: the drives ({_names(where)}) were formatted as "
                 f"{_shape(sets, size_)} ({sets * size_} drives), but the inventory describes "
                 f"{_shape(*wanted)} ({wanted[0] * wanted[1]} drives). A pool cannot be resized; "
-                "restore its hosts and drives, and expand by adding a pool to minio_server_pools"
+                "restore its hosts and drives, append a pool to minio_server_pools, and run "
+                "playbooks/expand.yml. Only drives of a removed pool may be wiped "
+                "(docs/topology.md#remove-a-pool)"
             )
             return False
     if len({str(content["sets"]) for content in held.values()}) > 1:

@@ -38,6 +38,8 @@ RUN_OPTIONS: dict[str, Any] = {
     "firewall": "enforce",
     "os_families": {},
     "pools_change": "",
+    # The result `layout` of the variable checks.
+    "layout": None,
     "replaced_drives": [],
     "ports": {},
     "shared_address": "",

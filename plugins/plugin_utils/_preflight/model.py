@@ -10,6 +10,8 @@ from dataclasses import dataclass, field
 from typing import Any, Callable
 
 Facts = Mapping[str, Any]
+# Identifies a drive: (host name, mount point).
+Place = tuple[str, str]
 
 
 @dataclass(frozen=True)

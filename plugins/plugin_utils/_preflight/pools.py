@@ -93,6 +93,23 @@ def pools(plan: Facts) -> list[list[str]]:
     return [_plain(pool["args"]) for pool in plan["config_pools"]]
 
 
+def running(servers: Mapping[str, Facts]) -> list[dict[str, list[str]]]:
+    """Return the `hosts` and `drives` of each pool in the nodes' longest volume list.
+
+    `servers`: by host, a result of host_facts or member_info.
+    """
+    lists = {host: facts.get("pools") or [] for host, facts in servers.items()}
+    own = max(lists, key=lambda host: len(lists[host]), default="")
+    found = []
+    for pool in lists.get(own, []):
+        drives = [drive.partition("/") for item in _plain(pool) for drive in expand(item)]
+        # A single host lists only paths.
+        hosts = dict.fromkeys(host.strip("[]") or own for host, _slash, _path in drives)
+        paths = dict.fromkeys(f"/{path}" for _host, _slash, path in drives)
+        found.append({"hosts": list(hosts), "drives": list(paths)})
+    return found
+
+
 def _drives(listed: Sequence[Sequence[str]], renamed: Mapping[str, str]) -> list[set[str]]:
     """Expand each pool into a set of host/path strings, using the new names of renamed hosts."""
     today = {old: new for new, old in renamed.items()}

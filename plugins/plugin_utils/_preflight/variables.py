@@ -14,8 +14,9 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
 from .._topology.topology import plan
-from . import addresses, credentials, domain, encryption, shared
+from . import addresses, credentials, domain, encryption, growth, shared
 from . import options as preflight_options
+from . import pools as pool_list
 from . import settings as preflight_settings
 from .values import AS_YAML, WHERE, is_unparsed
 
@@ -52,10 +53,13 @@ def check_all(
     secrets: Iterable[Input],
     groups: Mapping[str, Sequence[str]],
     allow_node_loss: bool = False,
+    members: Mapping[str, Input] | None = None,
 ) -> dict[str, Any]:
     """Validate the variables of all hosts, and compute the cluster's erasure coding layout.
 
-    Returns `problems`, `warnings`, `plan` (the layout) and `encryption`.
+    Returns `problems`, `warnings`, `plan` (the erasure sets), `encryption`, `layout` (the fields of
+    growth.Layout, or None), and `may_grow`: whether added drives could explain all problems.
+    `members`: for that case, each node's result of member_info. Its pools give the exact fix.
     `inputs`: one dictionary per host of the play, with `host` and `drives`.
     `secrets`: one dictionary per host, with `host`, `options` (the result of options.collect) and
     `certificate` (the problems of user-supplied certificate files).
@@ -76,6 +80,8 @@ def check_all(
             "warnings": warnings,
             "plan": plan([]),
             "encryption": encryption.wanted({}),
+            "layout": None,
+            "may_grow": False,
         }
     servers = [entry for entry in entries if entry["host"] in names]
     balancers = [entry for entry in entries if entry["host"] in (groups.get("minio_lb") or [])]
@@ -94,9 +100,16 @@ def check_all(
     warnings.extend(new_warnings)
     _check_names(servers, problems)
     _check_ports(servers, balancers, problems)
+    earlier = len(problems)
     for entry in servers:
         _check_drives(entry, problems, warnings)
+    layout = _layout(servers, names, allow_node_loss) if len(problems) == earlier else None
+    earlier = len(problems)
     topology = _check_topology(servers, names, allow_node_loss, problems, warnings)
+    of_pools = problems[earlier:]
+    if layout and members:
+        advice = growth.advice(growth.Layout(**layout), pool_list.running(members))
+        problems[earlier:] = [advice] if advice else of_pools
     _check_settings(servers, topology, problems, warnings)
     _check_credentials(servers, problems)
     options = {
@@ -124,7 +137,39 @@ def check_all(
         "warnings": list(dict.fromkeys(warnings)),
         "plan": topology,
         "encryption": encryption.wanted(configured[servers[0]["host"]] if servers else {}),
+        "layout": layout,
+        "may_grow": bool(layout and problems and problems == of_pools),
     }
+
+
+def _layout(servers: Sequence[Input], names: list[str], allow: bool) -> dict[str, Any] | None:
+    """Return the fields of growth.Layout, if the run has all nodes and well-formed pools."""
+    drives = {entry["host"]: entry["drives"] for entry in servers}
+    pools = servers[0].get("pools") if drives.keys() == set(names) else None
+    if not isinstance(pools, (list, tuple)) or len(_members(pools)) != len(pools):
+        return None
+    return {
+        "pools": pools,
+        "drives": {name: drives[name] for name in names},
+        "parity": servers[0].get("parity"),
+        "set_drive_count": _set_drive_count(servers[0]),
+        "allow_node_loss": allow,
+    }
+
+
+def _set_drive_count(entry: Input) -> Any:
+    settings = entry.get("settings")
+    return settings.get("MINIO_ERASURE_SET_DRIVE_COUNT") if isinstance(settings, Mapping) else None
+
+
+def _members(pools: Any) -> list[tuple[Any, Any]]:
+    """Return the hosts and drives of each pool that has both as lists."""
+    return [
+        (pool["hosts"], pool["drives"])
+        for pool in (pools if isinstance(pools, (list, tuple)) else [])
+        if isinstance(pool, Mapping)
+        and all(isinstance(pool.get(key), (list, tuple)) for key in ("hosts", "drives"))
+    ]
 
 
 def _entry(entry: Input) -> Input:
@@ -291,15 +336,12 @@ def _check_topology(
             )
         return plan([])
     pools = first.get("pools")
-    settings = first.get("settings")
     topology = plan(
         pools,
         scheme="http" if first.get("tls_source") == "none" else "https",
         port=first.get("api_port") or 9000,
         parity=first.get("parity"),
-        set_drive_count=settings.get("MINIO_ERASURE_SET_DRIVE_COUNT")
-        if isinstance(settings, Mapping)
-        else None,
+        set_drive_count=_set_drive_count(first),
         allow_node_loss=allow,
     )
     problems.extend(
@@ -307,17 +349,7 @@ def _check_topology(
         for problem in topology["problems"]
     )
     warnings.extend(topology["warnings"])
-    members = (
-        [(pool.get("hosts"), pool.get("drives")) for pool in pools if isinstance(pool, Mapping)]
-        if isinstance(pools, (list, tuple))
-        else []
-    )
-    members = [
-        (hosts, drives)
-        for hosts, drives in members
-        if isinstance(hosts, (list, tuple)) and isinstance(drives, (list, tuple))
-    ]
-    _check_members(servers, names, members, problems)
+    _check_members(servers, names, _members(pools), problems)
     return topology
 
 

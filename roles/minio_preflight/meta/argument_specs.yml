@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Check variables and hosts before anything is changed
     description:
-      - First validates the variables of all hosts on the controller, before any host is contacted. Reports all problems at once,
+      - First validates the variables of all hosts on the controller, and reads from the nodes only to explain an invalid pool. Reports all problems at once,
         each with the variable, its value and the fix. The value of a secret is never shown.
       - Then checks the chosen release (C(minio_release)), gathers facts (C(min), C(network)), reads clocks, drives, ports and name
         resolution on all hosts in parallel, and prints the topology plan. Fails if a host cannot run the planned cluster.

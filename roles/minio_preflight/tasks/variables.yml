@@ -1,5 +1,5 @@
 ---
-# These tasks run on the controller, before any host is contacted.
+# These tasks run on the controller, before any host is contacted. Only growth.yml reads from the nodes, and the run then fails.
 - name: variables | Collect each host's inputs for the host checks
   ansible.builtin.set_fact:
     __minio_preflight_inputs:
@@ -25,6 +25,13 @@
     __minio_preflight_problems: >-
       {{ [__minio_duplicates.problems, __minio_preflight_variables.problems, __minio_preflight_manifest | oracle1.minio.manifest_problems] | flatten }}
   run_once: true # noqa: run-once[task] checks all hosts at once
+
+- name: variables | Find the exact fix for drives that were added without a pool
+  ansible.builtin.include_tasks: growth.yml
+  when:
+    - __minio_preflight_problems | length > 0
+    - __minio_preflight_variables.may_grow
+    - __minio_preflight_problems == __minio_preflight_variables.problems
 
 - name: variables | Fail if a variable is invalid
   ansible.builtin.assert:

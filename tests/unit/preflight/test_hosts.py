@@ -744,7 +744,7 @@ def test_preflight_output_shows_the_cluster_capacity_and_its_hosts():
     text = "\n".join(table)
     assert "capacity                         3.0 TB raw, 2.0 TB usable" in text
     assert (
-        "minio1  amd64, 4 cores, 8.0 GiB, Debian GNU/Linux 12 (bookworm), /mnt/minio/drive1 1.0 TB in use"
+        "minio1  amd64, 4 cores, 8.0 GiB, Debian GNU/Linux 12 (bookworm), /mnt/minio/drive1 1.0 TB with 990.0 GB free"
         in text
     )
     assert "EC:1: 2 of 3 drives data" in text
