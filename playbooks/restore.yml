@@ -15,6 +15,12 @@
   become: false
   any_errors_fatal: true
   tasks:
+    # The backup has the replication rules.
+    - name: Check the replication targets
+      ansible.builtin.include_role:
+        name: oracle1.minio.minio_configure
+        tasks_from: claim
+
     - name: Restore the backup
       ansible.builtin.include_role:
         name: oracle1.minio.minio_backup

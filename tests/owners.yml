@@ -106,10 +106,10 @@ molecule-topology-short:
 molecule-sites:
   - &sites molecule/sites/*
   - playbooks/{failback,failover,rebuild}.yml
-  - docs/{backup,replication}.md
+  - docs/replication.md
 molecule-sites-short:
   - *sites
-  - "{playbooks/compare.yml,playbooks/retrieve.yml,inventories/backup/*,docs/object_backup.md}"
+  - "{playbooks/compare.yml,playbooks/retrieve.yml,inventories/backup/*,docs/backup.md,docs/object_backup.md}"
   - roles/minio_operations/{tasks/recovery.yml,tasks/recovery/*,defaults/main/recovery.yml}
 molecule-rocky9-short: [lab/lookalikes/*, roles/minio_prometheus/tasks/archives.yml, molecule/shared/archives.yml]
 molecule-rocky9: [roles/minio_grafana/tasks/remove.yml, molecule/shared/tests/test_95_life.py]

@@ -6,5 +6,7 @@ minio_server:
 minio_lb:
   hosts:
     backup1:
+# It reports what its scrub finds, and a drive that fills up.
 minio_monitoring:
-  hosts: {}
+  hosts:
+    backup1:

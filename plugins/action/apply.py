@@ -33,6 +33,8 @@ class ActionModule(Watched):
 
     verbosity = 1
     derives = False
+    # Whether minio_drill applies to the manifest.
+    drills = True
 
     def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
         given = super().arguments(task_vars)
@@ -54,6 +56,9 @@ class ActionModule(Watched):
                 secrets = derive.from_variables(told, self._templar, self._loader)
                 update = self._templar.template(task_vars.get("minio_secret_update", False))
                 manifest = with_secrets(manifest, secrets, update=boolean(update))
+                drill = self._templar.template(task_vars.get("minio_drill", False))
+                if self.drills and boolean(drill):
+                    manifest = without_replication(manifest)
             # Pass the manifest to the module as one JSON string. A dict would be slower, because
             # Ansible processes each of its values several times.
             return {**given, "manifest": json.dumps(manifest, default=str)}
@@ -69,6 +74,17 @@ class ActionModule(Watched):
             "oracle1.minio.manifest_file", loader=self._loader, templar=self._templar
         )
         return file.run([path], task_vars)[0]
+
+
+def without_replication(manifest: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the manifest for a test cluster, which must write to no other site."""
+    none = {"replication": [], "replication_authoritative": True}
+    buckets = [
+        {**bucket, **none} if bucket.get("replication") else bucket
+        for bucket in manifest.get("buckets") or ()
+    ]
+    kept = {key: entries for key, entries in manifest.items() if key != "site_replication"}
+    return {**kept, "buckets": buckets} if buckets else kept
 
 
 def with_secrets(

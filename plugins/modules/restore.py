@@ -45,6 +45,11 @@ options:
         same name as in the backup are overwritten. All others are kept.
     type: bool
     default: false
+  replication:
+    description: Whether to restore the replication rules. A test cluster must not have them.
+    type: bool
+    default: true
+    version_added: 1.5.0
 attributes:
   check_mode:
     support: full

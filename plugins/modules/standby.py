@@ -16,9 +16,11 @@ extends_documentation_fragment:
   - oracle1.minio.connection
 options:
   action:
-    description: The step to run. V(locate) only checks that a rebuild has a source.
+    description:
+      - The step to run. V(locate) only checks that a rebuild has a source.
+      - V(claim) records the cluster as the source of its replicas, unless they have another one.
     type: str
-    choices: [failover, locate, rebuild, failback, compare, retrieve]
+    choices: [failover, locate, rebuild, failback, compare, retrieve, claim]
     required: true
   cluster:
     description: Name of the primary's cluster.
@@ -58,6 +60,11 @@ options:
     description: What V(retrieve) brings back.
     type: str
     default: ""
+  read:
+    description: What V(compare) downloads from the replica, and V(retrieve) from the primary.
+    type: str
+    default: ""
+    version_added: 1.5.0
   hosts:
     description: Names and addresses of the primary's hosts, which no tunnel may use.
     type: list

@@ -24,6 +24,7 @@ restore minio_backup:
   - [minio_backup_restore_archive, tests/unit/former/released/cluster.tar.cms, restore.archive, $PWD/tests/unit/former/released/cluster.tar.cms]
   - [minio_backup_restore_confirm, oracle1, failure, not Nothing was changed, archive]
   - [minio_backup_restore_key, own key, restore.key, own key]
+  - [minio_drill, true, restore.replication, false]
   - [minio_backup_restore_overwrite, true, restore.overwrite, true]
 
 configure minio_preflight:
@@ -39,6 +40,7 @@ configure minio_configure:
   - [minio_configure_manifest_file, $PWD/tests/meta/effects_manifest.yml, apply.manifest, '"buckets": [{"name": "from-file"']
   - [minio_configure_unlisted, drift, apply.unlisted, drift, check]
   - [minio_configure_prune, [users], apply.prune, [users]]
+  - [minio_configure_manifest, {buckets: [{name: photos, replication: [{id: far}]}]}, standby.action, claim]
   - [minio_secret_update, true, apply.manifest, '"update_secret": "when_different"', user]
   - [minio_secret_generations, {"user:ocr": 2}, apply.manifest, '"secret_key": "kYCGcX8ld520Qe9oLrX7XGryior6BNaXWugy9roP"', user]
   - [minio_tls_ca_file, &ca tests/unit/former/released/.pki/ca.crt, apply.ca_content, BEGIN CERTIFICATE, own_tls]
@@ -275,6 +277,7 @@ benchmark minio_operations:
 failover minio_operations:
   - [minio_standby, {endpoint: "https://paris.example.com:9000"}, standby.standby, {endpoint: "https://paris.example.com:9000"}]
   - [minio_recovery_keep, both, standby.keep, both]
+  - [minio_recovery_read, photos/, standby.read, photos/]
   - [minio_retrieve_path, photos/a, standby.path, photos/a]
 
 rewind minio_operations:

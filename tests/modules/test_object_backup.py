@@ -9,93 +9,34 @@ import io
 import json
 import os
 import re
-import shutil
 import subprocess
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
-import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import reading
+from ansible_collections.oracle1.minio.plugins.module_utils._recovery import pull
+from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites as recovery
 from ansible_collections.oracle1.minio.plugins.module_utils._report.page import copies_table
+from tests.modules.backup_sites import GUIDE, NAME, SECRET, Backup, kms, rot, sites
 from tests.modules.test_compare import ODD_KEYS
 from tests.modules.test_rewind import DESCRIBED, Versioned
-from tests.support import ROOT
 from tests.support.collection.modules import account, execute, module
 from tests.support.nodes import Nodes
 from tests.support.packages import program
 from tests.support.replicas import version_ids
-from tests.support.s3 import must
+from tests.support.s3 import TAGS, must
 from tests.support.waiting import eventually, until
 
-GUIDE, SECRET, NAME = (
-    (ROOT / "docs/object_backup.md").read_text(),
-    "the-replicators-secret",
-    "oracle1-backups",
-)
-SAMPLE = ROOT / "inventories/backup/group_vars/all"
-
-
-class Backup:
-    def __init__(self, cluster: Nodes, site: Nodes) -> None:
-        self.cluster, self.site = cluster, site
-        theirs = yaml.safe_load((SAMPLE / "manifest.yml").read_text())["minio_configure_manifest"]
-        theirs["users"][0]["secret_key"] = SECRET
-        module(site, "apply", manifest=theirs)
-        (block,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
-        self.manifest = yaml.safe_load(block)["minio_configure_manifest_backup"]
-        (self.bucket,) = self.manifest["buckets"]
-        self.bucket["replication"][0]["target"] |= {"endpoint": site.url(1), "secret_key": SECRET}
-
-    def configure(self, **more) -> None:
-        self.bucket |= more
-        module(self.cluster, "apply", manifest=self.manifest)
-
-    def step(self, action: str, check: bool = False, **more) -> str:
-        """Return the error, or the report."""
-        given = {
-            "action": action,
-            "cluster": "oracle1",
-            "manifest": json.dumps(self.manifest),
-            **more,
-        }
-        result = execute("standby", account(self.cluster) | given, check)
-        return result.get("msg") or " ".join(result["standby"]["report"])
-
-    def put(self, key: str, body: bytes = b"good", **headers: str) -> str:
-        version = must(self.cluster.put(1, f"/{NAME}/{key}", body, **headers)).version
-        until("its copy", lambda: version in version_ids(self.site, f"/{NAME}"))
-        return version
-
-    def state(self) -> list:
-        s3 = self.cluster.s3()
-        listed = s3.list_object_versions(Bucket=NAME)
-        for item in listed["Versions"]:
-            where = {"Bucket": NAME, "Key": item["Key"], "VersionId": item["VersionId"]}
-            got = s3.get_object(**where)
-            item |= {
-                name: got[name]
-                for name in got
-                if re.match("Content|Meta|ObjectLock|ServerSide|Expires", name)
-            }
-            item |= {
-                "body": hash(got["Body"].read()),
-                "tags": s3.get_object_tagging(**where)["TagSet"],
-            }
-        return listed["Versions"] + listed["DeleteMarkers"]
+LEGAL_HOLD = b"<LegalHold><Status>ON</Status></LegalHold>"
 
 
 @pytest.fixture
 def backup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(sites, "PATIENCE", 8)
-    settings = yaml.safe_load((SAMPLE / "main.yml").read_text())["minio_server_settings"]
-    ours, theirs = ({"MINIO_KMS_SECRET_KEY": f"{name}:{name * 42}A="} for name in "AB")
-    with Nodes(tmp_path / "a", 1, 3, environment=ours) as cluster:
-        with Nodes(
-            tmp_path / "b", 1, 1, standalone=["drive"], environment=theirs | settings
-        ) as site:
-            yield Backup(cluster, site)
+    monkeypatch.setattr(recovery, "PATIENCE", 8)
+    with sites(tmp_path, kms("A"), kms("B")) as both:
+        yield both
 
 
 def test_steps_without_another_site_say_what_is_missing(backup: Backup) -> None:
@@ -108,7 +49,7 @@ def test_steps_without_another_site_say_what_is_missing(backup: Backup) -> None:
 
 def test_lost_cluster_gets_all_versions_back_with_ids_times_tags_and_locks(backup: Backup) -> None:
     backup.configure(object_lock=True)
-    cluster, s3, now = backup.cluster, backup.cluster.s3(), datetime.now(timezone.utc)
+    s3, now = backup.cluster.s3(), datetime.now(timezone.utc)
     for key in (*ODD_KEYS, "twice", "twice", "deleted"):
         s3.put_object(
             Bucket=NAME, Key=key, Body=os.urandom(9 * (key[-1] != "/")), Expires=now, **DESCRIBED
@@ -129,9 +70,7 @@ def test_lost_cluster_gets_all_versions_back_with_ids_times_tags_and_locks(backu
     )
     before = backup.state()
 
-    cluster.kill(1)
-    shutil.rmtree(cluster.directory)
-    cluster.__enter__()
+    backup.lose_cluster()
     assert "run configure.yml first" in backup.step("retrieve", path="/")
     backup.configure()
     assert f"{len(before)} versions would come back" in backup.step("retrieve", True, path="/")
@@ -191,7 +130,10 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     until("the expiry", lambda: b"<DeleteMarker>" in cluster.get(1, f"/{NAME}", versions="").body)
     must(cluster.delete(1, f"/{NAME}/db/purged", versionId=backup.put("db/purged")))
     good = backup.put("db/undone")
-    assert "are complete" in backup.step("compare")
+    assert re.search(
+        "all that the rules select.*1 keys are left out.*/left-out.*only on a replica.*db/purged",
+        backup.step("compare"),
+    )
     table = copies_table(module(cluster, "cluster_info", gather=["replication"])["info"])
     assert re.search(f"{NAME}.*only some keys.*probe.*no replica", table)
 
@@ -202,7 +144,7 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     )
     assert "End a prefix with a slash" in backup.step("retrieve", path=f"{NAME}/db")
     assert "db/undone (current" in backup.step("compare")
-    assert "are complete" in backup.step("compare", keep="primary")
+    assert "all that the rules select" in backup.step("compare", keep="primary")
     assert backup.site.get(1, f"/{NAME}/db/undone").body == b"good"
 
     must(backup.site.put(1, f"/{NAME}/db/undone", b"during a failover"))
@@ -212,6 +154,153 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     rule["enabled"] = False
     backup.configure()
     assert re.search(r"is paused.*db/undone \(missing", backup.step("compare"))
+
+
+@pytest.mark.nightly
+def test_damaged_copy_fails_comparison_and_resync_until_it_is_repaired(
+    backup: Backup,
+) -> None:
+    backup.configure(object_lock=True)
+    lock = {
+        "x_amz_object_lock_mode": "COMPLIANCE",
+        "x_amz_object_lock_retain_until_date": "2090-01-01T00:00:00Z",
+    }
+    backup.put("locked", body := os.urandom(1 << 20), **lock)
+    must(backup.cluster.delete(1, f"/{NAME}/gone", versionId=backup.put("gone", body)))
+    backup.put("sound", body)
+    for key in ("locked", "gone"):
+        rot(backup.site, key)
+    assert re.search(f"cannot read 1 of 3 versions.*{NAME}/locked", backup.step("compare"))
+    assert f"cannot read {NAME}/locked" in backup.resync()
+    assert "cannot read 1" in backup.step("compare", True, keep="primary")
+    assert "minio_recovery_read is 'other'" in backup.step("compare", read="other")
+    assert "no such key" in backup.step("compare", read=f"{NAME}/lock")
+    assert "1 versions were repaired" in backup.step("compare", read="/", keep="primary")
+    got = backup.site.get(1, f"/{NAME}/locked")
+    assert (got.body, got.headers["x-amz-object-lock-mode"]) == (body, "COMPLIANCE")
+
+
+@pytest.mark.nightly
+def test_damage_outside_the_sample_is_found_by_a_full_read(backup: Backup, monkeypatch) -> None:
+    monkeypatch.setattr(reading.Sample, "offer", lambda *_arguments: None)
+    backup.configure()
+    backup.put("dir/key", body := os.urandom(1 << 20))
+    rot(backup.cluster, "dir/key")
+    assert "listed, not read" in backup.step("retrieve", path=NAME)
+    assert backup.step("retrieve", path=NAME, read=f"{NAME}/dir/") == "1 versions came back."
+    assert backup.cluster.get(1, f"/{NAME}/dir/key").body == body
+    rot(backup.site, "dir/key")
+    assert "0 read" in backup.step("compare")
+    assert "cannot read 1 of 1" in backup.step("compare", read=f"{NAME}/dir/")
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("by_job", [True, False])
+def test_restore_continues_past_damage_and_counts_what_has_arrived(
+    backup: Backup, monkeypatch: pytest.MonkeyPatch, by_job: bool
+) -> None:
+    if not by_job:
+        monkeypatch.setattr(pull, "API_VERSION", "unknown")
+    backup.configure()
+    for key in ("damaged", "held", "sound"):
+        backup.put(key)
+    newest = backup.put("damaged", os.urandom(4 << 20))
+    rot(backup.site, "damaged")
+    must(backup.site.set(1, f"/{NAME}/held", "legal-hold", LEGAL_HOLD))
+    backup.lose_cluster()
+    backup.configure()
+    said = backup.step("retrieve", path="/")
+    assert re.search(
+        f"3 versions came back.*These 1 have not: {NAME}/damaged .version {newest}", said
+    )
+    assert "serves another version" in said and ("controller has copied" not in said) == by_job
+    assert {backup.cluster.get(1, f"/{NAME}/{key}").body for key in ("held", "sound")} == {b"good"}
+    assert not json.loads(backup.cluster.get(1, "/minio/admin/v3/list-jobs").body)["jobs"]
+    assert re.search("0 versions came back.*These 1 have not", backup.step("retrieve", path="/"))
+
+
+@pytest.mark.nightly
+def test_versions_that_expire_again_are_not_counted(backup: Backup) -> None:
+    backup.configure()
+    for year in (2020, 2021):
+        backup.put("key", x_minio_source_mtime=f"{year}-01-01T00:00:00Z")
+    backup.put("odd", **{"x-amz-meta-no+xml": "name"})
+    assert "are complete" in backup.step("compare")
+    backup.lose_cluster()
+    backup.configure(lifecycle=[{"id": "old", "noncurrent_expire_days": 30}])
+    said = backup.step("retrieve", path="/")
+    assert "have not" not in said
+    until("the expiry", lambda: len(version_ids(backup.cluster, f"/{NAME}")) == 2, 90)
+    assert int(said.split()[0]) == 3 - ("1 keys have expired again" in said)
+    assert backup.cluster.get(1, f"/{NAME}/odd").headers["x-amz-meta-no+xml"] == "name"
+
+
+@pytest.mark.nightly
+def test_key_that_only_the_cluster_has_deleted_is_a_difference(backup: Backup) -> None:
+    cluster, rules = backup.cluster, backup.bucket["replication"]
+    backup.configure(
+        replication=[], lifecycle=[{"id": "old", "prefix": "logs/", "expire_days": 30}]
+    )
+    for key in ("logs/early", "suspended"):
+        must(cluster.put(1, f"/{NAME}/{key}", b"x"))
+    must(cluster.delete(1, f"/{NAME}/logs/early"))
+    backup.configure(versioning="suspended")
+    must(cluster.delete(1, f"/{NAME}/suspended"))
+    backup.configure(versioning="enabled", replication=rules)
+    backup.put("undone")
+    must(cluster.delete(1, f"/{NAME}/undone"))
+    must(cluster.delete(1, f"/{NAME}/undone", versionId=backup.put("undone", b"bad")))
+    assert f"newer change of {NAME}/undone" in backup.step("retrieve", path=NAME)
+    assert re.search(
+        r"logs/early \(missing: delete marker.*suspended \(current.*undone \(current",
+        backup.step("compare"),
+    )
+    assert backup.resync() == ""
+    assert "are complete" in backup.step("compare", keep="primary")
+    assert backup.site.list(1, f"/{NAME}").all("Key") == []
+
+
+@pytest.mark.nightly
+def test_tag_that_has_changed_during_a_pause_is_a_difference(backup: Backup) -> None:
+    backup.configure()
+    backup.put("key")
+    for enabled in (False, True):
+        backup.bucket["replication"][0]["enabled"] = enabled
+        backup.configure()
+        if not enabled:
+            must(backup.cluster.set(1, f"/{NAME}/key", "tagging", TAGS % b"new"))
+    assert "key (tags" in backup.step("compare")
+    assert backup.resync() == ""
+    assert "are complete" in backup.step("compare")
+
+
+@pytest.mark.nightly
+def test_excluded_prefix_fails_the_comparison_and_is_in_the_report(backup: Backup) -> None:
+    backup.configure(versioning_excluded_prefixes=["wal/"])
+    must(backup.cluster.put(1, f"/{NAME}/wal/1", b"x"))
+    assert re.search(f"1 keys have no copy.*{NAME}/wal/1", backup.step("compare"))
+    info = module(backup.cluster, "cluster_info", gather=["replication"])["info"]
+    assert "wal/" in info["replication"]["unprotected"][NAME]
+    backup.configure(versioning_excluded_prefixes=[])
+    assert backup.resync() == ""
+    assert "are complete" in backup.step("compare")
+
+
+def test_second_source_of_a_backup_is_rejected(backup: Backup, tmp_path: Path) -> None:
+    def claim(nodes: Nodes, **more: str) -> dict:
+        given = {"action": "claim", "cluster": "oracle1", "manifest": json.dumps(backup.manifest)}
+        return execute("standby", account(nodes) | given | more, False)
+
+    assert [claim(backup.cluster)["changed"] for _run in range(2)] == [True, False]
+    backup.lose_cluster()
+    assert not claim(backup.cluster).get("failed")
+    with Nodes(tmp_path / "copy", 1, 1, standalone=["drive"]) as copy:
+        assert "set minio_drill: true" in claim(copy)["msg"]
+        assert claim(copy, keep="primary")["changed"]
+    assert "is the backup of" in claim(backup.cluster)["msg"]
+    backup.manifest["buckets"].append(backup.bucket | {"name": "other"})
+    refused = execute("apply", account(backup.cluster) | {"manifest": backup.manifest}, False)
+    assert f"as the bucket {NAME} does" in refused["msg"]
 
 
 @pytest.mark.nightly

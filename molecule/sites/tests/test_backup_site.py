@@ -1,7 +1,8 @@
-"""The commands of docs/object_backup.md, from the installed archive. These tests must run in file order."""
+"""The commands of docs/object_backup.md and of the drill, from the installed archive. These tests must run in file order."""
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import re
@@ -21,10 +22,21 @@ from tests.support.scenario.hosts import LAB, ssh
 
 pytestmark = pytest.mark.short
 GUIDE = (ROOT / "docs/object_backup.md").read_text()
-# getting_started.md says how the playbooks are named without a clone.
-INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, RETRIEVE, *RECOVER = (
-    re.sub(r"playbooks/(\w+).yml", r"oracle1.minio.\1", line)
-    for line in re.findall(r"(?m)^ +((?:ansible-playbook|cp) .*)", GUIDE)
+SETTINGS_GUIDE = (ROOT / "docs/backup.md").read_text()
+
+
+def commands(page: str) -> list[str]:
+    """getting_started.md says how the playbooks are named without a clone."""
+    lines = re.findall(r"(?m)^ +((?:ansible-playbook|cp|echo) .*)", page)
+    return [re.sub(r"playbooks/(\w+).yml", r"oracle1.minio.\1", line) for line in lines]
+
+
+INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, RETRIEVE, *RECOVER = commands(
+    GUIDE
+)
+BACK_UP = commands(SETTINGS_GUIDE)[0]
+COPY, MARK, DEPLOY, RESTORE, CONFIGURE, FILL = (
+    line for line in commands(SETTINGS_GUIDE) if "inventories/drill" in line
 )
 (RULE,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
 (CONFIG,) = re.findall(
@@ -34,7 +46,7 @@ HOSTS = {"prod": "minio1", "backup": "backup1"}
 REPORT = {"Bucket": "oracle1-backups", "Key": "report.pdf"}
 
 
-def run(folder: Path, line: str) -> str:
+def run(folder: Path, line: str, passes: bool = True) -> str:
     kept = {
         key: value
         for key, value in os.environ.items()
@@ -51,7 +63,7 @@ def run(folder: Path, line: str) -> str:
         text=True,
         check=False,
     )
-    assert done.returncode == 0, f"{line}\n{done.stdout[-4000:]}{done.stderr[-2000:]}"
+    assert (done.returncode == 0) == passes, f"{line}\n{done.stdout[-4000:]}{done.stderr[-2000:]}"
     return done.stdout
 
 
@@ -79,12 +91,16 @@ def folder(tmp_path_factory) -> Path:
 
 @pytest.fixture(scope="module")
 def s3(folder):
+    return client(folder, "minio1")
+
+
+def client(folder: Path, host: str):
     (ca := folder / "prod.crt").write_text(
         private_ca.derived(f"{MASTER}prod", "oracle1", 1).certificate
     )
     password = derive.secret(f"{MASTER}prod", "oracle1", "root", 1)
     return Endpoint(
-        f"https://{LAB['minio1']['ansible_host']}:9000", "oracle1-root", password, str(ca)
+        f"https://{LAB[host]['ansible_host']}:9000", "oracle1-root", password, str(ca)
     ).boto3()
 
 
@@ -114,6 +130,36 @@ def test_backup_site_receives_old_and_new_objects(folder, s3):
     s3.put_object(**REPORT, Body=os.urandom(1 << 20))
     output = run(folder, COMPARE)
     assert "2 versions" in output and len(output.splitlines()) < 40
+
+
+def test_damaged_copy_is_found_and_repaired(folder):
+    shard = "/mnt/minio/drive1/oracle1-backups/report.pdf/*/part.1"
+    assert not ssh("backup1", "sh", "-c", f"truncate -s 1000 $(ls -S {shard} | head -1)").returncode
+    assert "cannot read 1 of 2 versions" in run(folder, READ_ALL, passes=False)
+    assert "1 versions were repaired" in run(folder, REPAIR)
+
+
+def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3):
+    run(folder, BACK_UP)
+    archive = re.search(r"archive=(\S+)", RESTORE)[1]
+    encoded = ssh(
+        "minio1", "sh", "-c", "base64 $(ls /var/backups/minio/cluster-*.tar.cms | tail -1)"
+    )
+    (folder / archive).write_bytes(base64.b64decode(encoded.stdout))
+    run(folder, COPY)
+    (folder / "inventories/drill/host_vars/minio1.yml").write_text(json.dumps(LAB["drill1"]))
+    run(folder, DEPLOY)
+    assert "set minio_drill: true" in run(folder, RESTORE, passes=False)
+    for line in (MARK, RESTORE, CONFIGURE, FILL):
+        run(folder, line)
+    drill = client(folder, "drill1")
+    assert versions(drill) == versions(s3)
+    drill.put_object(**REPORT, Body=b"test data")
+    drill.put_object(Bucket=REPORT["Bucket"], Key="smoke-test", Body=b"test data")
+    with pytest.raises(drill.exceptions.ClientError, match="ReplicationConfigurationNotFound"):
+        drill.get_bucket_replication(Bucket=REPORT["Bucket"])
+    output = run(folder, COMPARE)
+    assert "are complete" in output and "smoke-test" not in output
 
 
 def test_lost_object_comes_back(folder, s3):

@@ -120,7 +120,9 @@ def _desired_and_problems(
     for subject, number in Counter(wanted.subject for wanted in desired).items():
         if number > 1:
             problems.append(f"{subject}: listed {number} times in the manifest: merge the entries")
-    return desired, problems + _contradictions(desired) + contradictions(desired)
+    return desired, problems + _contradictions(desired) + contradictions(desired) + _shared_targets(
+        desired
+    )
 
 
 def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:
@@ -151,6 +153,23 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
     if generated:
         expanded["policies"] += generated.values()
     return expanded, problems
+
+
+def _shared_targets(desired: Sequence[Wanted]) -> list[str]:
+    """Return an error for each bucket that replicates into the replica of another one."""
+    owners: dict[str, str] = {}
+    problems = []
+    for wanted in desired:
+        rules = wanted.values.get("replication") if wanted.resource is BUCKET else None
+        for rule in rules.rules if rules and wanted.present else ():
+            place = f"{rule['target']['endpoint']}/{rule['target']['bucket']}"
+            if owners.setdefault(place, wanted.name) != wanted.name:
+                problems.append(
+                    f"{wanted.subject}: the replication rule {rule['id']!r} targets {place}, as "
+                    f"the bucket {owners[place]} does, and a restore would mix their objects: "
+                    "give each bucket its own target.bucket"
+                )
+    return problems
 
 
 def _contradictions(desired: Sequence[Wanted]) -> list[str]:

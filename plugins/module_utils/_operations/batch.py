@@ -126,7 +126,7 @@ UNCOUNTED = -1
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if params["action"] == "list":
-        jobs = [look(client, entry["id"], entry) for entry in _listed(client)]
+        jobs = [look(client, entry["id"], entry) for entry in listed(client)]
         return Step(False, {"action": "list", "jobs": sorted(jobs, key=lambda job: job["id"])})
     if params["action"] == "start":
         return _start(client, params)
@@ -206,7 +206,7 @@ def _progress(job: Mapping[str, Any]) -> str:
     return f"{job['objects']} objects done, {failed} failed"
 
 
-def _listed(client: Client) -> list[dict[str, Any]]:
+def listed(client: Client) -> list[dict[str, Any]]:
     """List the server's queued, active and finished jobs. It does not list cancelled jobs."""
     return client.admin("GET", "list-jobs", attempt="list the jobs").json().get("jobs") or []
 
@@ -216,7 +216,7 @@ def look(client: Client, name: str, entry: Mapping[str, Any] | None = None) -> d
 
     `entry` is the job's item in the server's job list. It is looked up if not given.
     """
-    entry = entry or next((item for item in _listed(client) if item["id"] == name), None)
+    entry = entry or next((item for item in listed(client) if item["id"] == name), None)
     kind = name.partition("-")[0]
     try:
         answer = client.admin("GET", "status-job", {"jobId": name}, attempt="read the job status")
@@ -267,18 +267,18 @@ def _shape(
 
 def _running(client: Client, kind: str, definition: Mapping[str, Any]) -> dict[str, Any] | None:
     """Return a queued or active job of the same type, endpoints, buckets and prefixes, if any."""
-    for entry in _listed(client):
+    for entry in listed(client):
         if entry["type"] != kind:
             continue
         job = look(client, entry["id"], entry)
         if job["state"] in LIVE:
-            other = _described(client, entry["id"])[kind]
+            other = described(client, entry["id"])[kind]
             if _places(kind, other) == _places(kind, definition):
                 return job
     return None
 
 
-def _described(client: Client, name: str) -> Mapping[str, Any]:
+def described(client: Client, name: str) -> Mapping[str, Any]:
     if not HAS_YAML:
         raise NotPossible(
             "PyYAML is needed to compare the job with running jobs: install PyYAML, or set "

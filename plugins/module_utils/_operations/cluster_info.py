@@ -13,6 +13,7 @@ from .._engine.action import Step
 from .._resources.bucket import replication
 from .._resources.bucket.resource import BUCKET
 from . import backlog, heal, pool
+from .versions import Bucket
 
 
 def shape(info: Mapping[str, Any]) -> dict[str, Any]:
@@ -192,7 +193,10 @@ def _gap(client: Client, bucket: str) -> str:
     document = replication.FACETS["replication"].read(client, bucket)
     rules = [rule for rule in replication.There(document, []).rules() if rule["enabled"]]
     if any(rule["existing_objects"] and not {"prefix", "tags"} & rule.keys() for rule in rules):
-        return ""
+        excluded = [
+            prefix.text or "" for prefix in Bucket(client, bucket).versioning.iter("Prefix")
+        ]
+        return f"no copy of the unversioned prefixes {', '.join(excluded)}" if excluded else ""
     return "the rules select only some keys" if rules else "the rules are paused"
 
 

@@ -10,12 +10,13 @@ import time
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Callable, NamedTuple
+from typing import Any, Callable, ClassVar, NamedTuple
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Rejected, about
+from .._api.errors import NotPossible, Rejected, Unreachable, about
 from .._engine.action import Step
 from .._engine.progress import Lines
+from .reading import Sample
 from .versions import LISTED, Bucket, Version, concurrently, same, side_by_side, some
 
 ACCOUNT: dict[str, dict[str, Any]] = {
@@ -65,6 +66,15 @@ class Pair:
     include: Collection[str] = ()
     ignore: Collection[str] = ()
     expected: Callable[[Version], bool] | None = None
+    # The target's versions that a caller can read afterwards.
+    sample: Sample = field(default_factory=Sample)
+    # Whether the listings include the versions' labels.
+    labelled: ClassVar[bool] = False
+
+    def is_suspect(self, ours: list[Version], theirs: list[Version]) -> bool:
+        """Called once for each key. False if the listings prove its histories equal."""
+        self.sample.offer(theirs)
+        return bool(self.include) or _essence(ours) != _essence(theirs)
 
     def differences(self, ours: list[Version], theirs: list[Version]) -> list[Difference]:
         """Compare the histories of one key."""
@@ -84,7 +94,9 @@ class Pair:
     def remaining(self, earlier: list[Difference]) -> list[Difference]:
         """Compare a key again. Versions that were written meanwhile do not count."""
         key, ids = earlier[0].key, {item.version_id for item in earlier}
-        now = self.differences(self.source.history(key), self.target.history(key))
+        now = self.differences(
+            *(site.history(key, self.labelled) for site in (self.source, self.target))
+        )
         return [item for item in now if item.version_id in ids or item.reason == "order"]
 
     def _judge(self, version: Version, copy: Version | None) -> tuple[str, str]:
@@ -94,6 +106,10 @@ class Pair:
                 return "", ""
         except Rejected as error:
             return "unreadable", str(error)
+        except Unreachable:
+            for site in (self.source, self.target):
+                site.history(version.key)  # Raises if the site is down.
+            return "unreadable", "a server breaks off the download"
         return reason, detail
 
     def _mismatch(self, version: Version, copy: Version | None) -> tuple[str, str]:
@@ -152,10 +168,10 @@ class Comparison:
 
     def _suspects(self, pair: Pair, prefix: str) -> Iterator[tuple[list[Version], list[Version]]]:
         """Yield both histories of each key, unless the listings prove them equal."""
-        for ours, theirs in side_by_side(pair.source, pair.target, prefix):
+        for ours, theirs in side_by_side(pair.source, pair.target, prefix, pair.labelled):
             self.versions += len(ours)
             self._tell(pair)
-            if pair.include or _essence(ours) != _essence(theirs):
+            if pair.is_suspect(ours, theirs):
                 yield ours, theirs
 
     def _settled(self, pair: Pair, batch: list[list[Difference]]) -> list[list[Difference]]:

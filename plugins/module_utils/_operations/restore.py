@@ -35,6 +35,7 @@ SPEC: dict[str, dict[str, Any]] = {
     "key_passphrase": {"type": "str", "no_log": True},
     "cluster": {"type": "str", "required": True},
     "overwrite": {"type": "bool", "default": False},
+    "replication": {"type": "bool", "default": True},
 }
 FORMAT = 1
 # Name of the header in MinIO's response to a configuration change. It is "true" if the change took
@@ -268,7 +269,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     replicating = sorted(
         name
         for name, files in buckets.items()
-        if b"<Destination>" in files.get("replication.xml", b"")
+        if params["replication"] and b"<Destination>" in files.get("replication.xml", b"")
     )
     value = {
         "created": archive.about["created"],

@@ -18,6 +18,7 @@ from .._resources.bucket.replication import read, targets
 from .._resources.site_replication import membership
 from .compare import ACCOUNT, Comparison, Pair, connect
 from .initial_sync import InitialSync
+from .reading import WINDOW, damaged
 from .versions import SHOWN, Bucket, Version, some
 
 SPEC: dict[str, dict[str, Any]] = {
@@ -124,7 +125,19 @@ class Audit:
             raise NotPossible("no enabled rule replicates to it")
         result = Comparison(self._lines, min(PATIENCE, self._params["wait_timeout"]))
         # A replica may keep more than its source, and may encrypt differently.
-        result.add(Pair(source, target, (), ("extra", "etag"), partial(selected, source, rules)))
+        pair = Pair(source, target, (), ("extra", "etag"), partial(_is_sent, source, rules))
+        result.add(pair)
+        # A resync skips a version that the target lists, even if the target cannot read it.
+        unreadable = [
+            f"{source.name}/{copy.key}"
+            for copy, reason in damaged(target, pair.sample.versions, WINDOW)
+            if reason and any(item.id == copy.id for item in source.history(copy.key))
+        ]
+        if unreadable and not result.failure:
+            return (
+                f"the target cannot read {some(unreadable, len(unreadable))}. No resync repairs "
+                "that: see docs/object_backup.md#repair-a-damaged-copy"
+            )
         return result.failure
 
 
@@ -158,6 +171,11 @@ def selected(source: Bucket, rules: list[Any], version: Version) -> bool:
             continue
         return (rule["delete_markers"] or not version.marker) and not source.excludes(version.key)
     return False
+
+
+def _is_sent(source: Bucket, rules: list[Any], version: Version) -> bool:
+    """No rule sends the delete marker of a bucket with suspended versioning."""
+    return not (version.marker and version.id == "null") and selected(source, rules, version)
 
 
 def _recorded_failures(source: Bucket, counted: int) -> str:

@@ -8,10 +8,11 @@ from __future__ import annotations
 import hashlib
 import itertools
 import re
+import threading
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, Callable, NamedTuple
 from urllib.parse import unquote_plus
@@ -27,6 +28,21 @@ WORKERS = 8
 # Maximum number of objects that a result lists, and that a message names.
 LISTED = 1000
 SHOWN = 5
+USER_METADATA = re.compile(rb"<[Xx]-(?i:amz|minio)-[Mm]eta-[^>]*>[^<]*</[^>]*>")
+
+
+class Labels(NamedTuple):
+    """What a listing with metadata says about a version. `tags` is a query string."""
+
+    tags: str
+    retained_until: str
+    hold: bool
+    customer_key: bool
+
+    @property
+    def lock(self) -> str:
+        parts = [f"retention until {self.retained_until}"] * bool(self.retained_until)
+        return " and ".join(parts + ["legal hold"] * self.hold) or "no lock"
 
 
 class Version(NamedTuple):
@@ -39,6 +55,7 @@ class Version(NamedTuple):
     etag: str
     modified: str
     replication: str = ""
+    labels: Labels | None = None
 
 
 @dataclass
@@ -51,7 +68,7 @@ class Bucket:
     def histories(self, prefix: str = "", status: bool = False) -> Iterator[list[Version]]:
         """Yield the versions of each key, newest first. Keys are in ascending order.
 
-        status: also read each version's replication status.
+        status: also read each version's replication status and labels.
         """
         query = {
             "prefix": prefix,
@@ -87,6 +104,8 @@ class Bucket:
         sent = {**query, "versions": "", "encoding-type": "url"}
         attempt = f"list {self.name} on {self.client.connection.endpoint[0]}"
         answer = self.client.object("GET", self.name, "", sent, attempt=attempt)
+        if "metadata" in query:  # The names of user metadata need not be valid in XML.
+            answer = replace(answer, body=USER_METADATA.sub(b"", answer.body))
         root = answer.xml("ListVersionsResult")
         page = [_version(item) for item in root if item.tag in ("Version", "DeleteMarker")]
         if root.findtext("IsTruncated") != "true":
@@ -138,7 +157,7 @@ class Bucket:
 
     def lock(self, version: Version) -> str:
         """Describe the retention, in whole seconds, and the legal hold."""
-        if not self._has_object_lock:
+        if not self.has_object_lock:
             return "no lock"
         # Not by HEAD, which silently omits locks that the account may not read.
         retention = self._lock_part(version, "retention", "Retention")
@@ -158,7 +177,7 @@ class Bucket:
         return Element(root)
 
     @cached_property
-    def _has_object_lock(self) -> bool:
+    def has_object_lock(self) -> bool:
         return self.setting("object-lock") is not None
 
     def setting(self, name: str) -> Answer | None:
@@ -198,10 +217,10 @@ class Bucket:
 
 
 def side_by_side(
-    one: Bucket, other: Bucket, prefix: str = ""
+    one: Bucket, other: Bucket, prefix: str = "", status: bool = False
 ) -> Iterator[tuple[list[Version], list[Version]]]:
     """Yield both histories of each key that either bucket has."""
-    source, target = one.histories(prefix), other.histories(prefix)
+    source, target = one.histories(prefix, status), other.histories(prefix, status)
     left, right = next(source, []), next(target, [])
     while left or right:
         key = min(history[0].key for history in (left, right) if history)
@@ -241,6 +260,17 @@ def _version(item: Element) -> Version:
         item.findtext("ETag", "").strip('"'),
         item.findtext("LastModified", ""),
         "" if metadata is None else metadata.findtext("X-Amz-Replication-Status", ""),
+        None if metadata is None or item.tag == "DeleteMarker" else _labels(item, metadata),
+    )
+
+
+def _labels(item: Element, metadata: Element) -> Labels:
+    values = {entry.tag.lower(): entry.text or "" for entry in metadata}
+    return Labels(
+        item.findtext("UserTags", ""),
+        values.get("x-amz-object-lock-retain-until-date", "")[:19],
+        values.get("x-amz-object-lock-legal-hold") == "ON",
+        "x-amz-server-side-encryption-customer-algorithm" in values,
     )
 
 
@@ -264,6 +294,27 @@ def concurrently(function: Callable[[Any], Any], items: Iterable[Any]) -> Iterat
         pool.shutdown(cancel_futures=True)
 
 
-def some(names: list[str], total: int) -> str:
+class Tally:
+    """Counts names, and keeps the first ones. Thread-safe."""
+
+    def __init__(self) -> None:
+        self.count = 0
+        self.names: list[str] = []
+        self._lock = threading.Lock()
+
+    def add(self, name: str) -> None:
+        with self._lock:
+            self.count += 1
+            if len(self.names) < LISTED:
+                self.names.append(name)
+
+    def __bool__(self) -> bool:
+        return self.count > 0
+
+    def __str__(self) -> str:
+        return some(self.names, self.count)
+
+
+def some(names: list[str], total: int, shown: int = SHOWN) -> str:
     """Join the first few of `total` names, for a message."""
-    return "; ".join(names[:SHOWN] + [f"and {total - SHOWN} more"] * (total > SHOWN))
+    return "; ".join(names[:shown] + [f"and {total - shown} more"] * (total > shown))

@@ -6,92 +6,111 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime, timedelta, timezone
-from functools import cached_property
 from typing import Any
 from urllib.parse import urlsplit
 
-from .._api.errors import Rejected
 from .._engine.progress import Lines
 from .._operations.compare import Comparison, Difference, Pair
 from .._operations.resync import rules_for, selected
-from .._operations.versions import Version, served
+from .._operations.versions import Version, joined, served
 from .conflicts import Copies
+from .expiry import Expiry
+
+REMEDIES = {
+    "current": "after an undo, run compare.yml with minio_recovery_keep=primary, and after writes "
+    "on the replica, rebuild.yml",
+    "null": "a replica keeps its first null version of a key, so copy such an object onto itself, "
+    "and delete its null version",
+    "unreadable": "retrieve.yml replaces a key that this cluster cannot read",
+}
 
 
 class Replicated(Pair):
     """Accepts what either site has expired, and versions that only the replica keeps."""
 
-    def __init__(self, copies: Copies, rules: list[Any], ignore: Sequence[str]) -> None:
+    def __init__(self, copies: Copies, rules: list[Any], ignore: Sequence[str] = ()) -> None:
         super().__init__(
-            copies.primary, copies.standby, (), ("extra", "etag", *ignore), self._is_due
+            copies.primary, copies.standby, (), ("extra", "etag", *ignore), self.is_due
         )
-        self._rules = rules
+        self.rules = rules
+        self._our_expiry, self._their_expiry = Expiry(self.source), Expiry(self.target)
 
-    def _is_due(self, version: Version) -> bool:
-        # Without a status, it is the delete marker of an expiry, or older than the rule.
-        optional = version.marker or not all(rule["existing_objects"] for rule in self._rules)
-        return selected(self.source, self._rules, version) and (
+    def is_due(self, version: Version) -> bool:
+        # Without a status, it is older than the rule.
+        optional = not all(rule["existing_objects"] for rule in self.rules)
+        return selected(self.source, self.rules, version) and (
             not optional or bool(self.source.status(version))
         )
 
-    @cached_property
-    def _expiries(self) -> list[tuple[str, str]]:
-        """For each rule of the replica: its prefix, and since when it keeps noncurrent versions."""
-        try:
-            answer = self.target.setting("lifecycle")
-        except Rejected as error:
-            if error.status != 403:
-                raise
-            return []
-        now = datetime.now(timezone.utc)
-        return [
-            (rule.findtext(".//Prefix", ""), (now - timedelta(int(days))).isoformat())
-            for rule in (answer.xml("LifecycleConfiguration").iter("Rule") if answer else ())
-            if rule.findtext("Status") == "Enabled"
-            and (days := rule.findtext("NoncurrentVersionExpiration/NoncurrentDays"))
-        ]
+    def has_expired(self, marker: Version, ours: list[Version], theirs: list[Version]) -> bool:
+        """Whether a lifecycle rule has written this delete marker, and would after a restore."""
+        if not marker.marker or any(item.id == marker.id for item in theirs):
+            return False
+        history = joined(ours, theirs)
+        below = next(iter(history[history.index(marker) + 1 :]), None)
+        if below is None or below.marker:
+            return not served(theirs)  # It hides nothing.
+        holder = self.target if any(item.id == below.id for item in theirs) else self.source
+        return self._our_expiry.hides(below, holder) and not self.source.status(marker)
 
     def differences(self, ours: list[Version], theirs: list[Version]) -> list[Difference]:
-        # A delete marker hides nothing on a replica that lacks the key.
-        spared = {item.id for item in ours if item.marker and not theirs} | {
+        found = super().differences(ours, theirs)
+        missing = {item.version_id for item in found if item.reason == "missing"}
+        # A delete marker hides nothing on a replica that lacks the key. No rule sends a null one.
+        spared = {
+            item.id
+            for item in ours
+            if item.marker
+            and item.id in missing
+            and (not theirs or item.id == "null" or self.has_expired(item, ours, theirs))
+        } | {
             older.id
             for newer, older in zip(ours, ours[1:])
-            for prefix, since in self._expiries
-            if older.key.startswith(prefix) and newer.modified < since
+            if older.id in missing and self._their_expiry.removes_below(newer)
         }
         found = [
-            item
-            for item in super().differences(ours, theirs)
-            if item.reason != "missing" or item.version_id not in spared
+            item for item in found if item.reason != "missing" or item.version_id not in spared
         ]
         hidden = "current" not in self.ignore and served(ours) not in ("", served(theirs))
-        if hidden and not found and self._is_due(ours[0]):
+        if hidden and not found and self.is_due(ours[0]):
             detail = "the replica has a newer version or delete marker"
             found.append(Difference(self.source.name, ours[0].key, ours[0].id, "current", detail))
         return found
 
 
+def rules_of(copies: Copies) -> list[Any]:
+    """Return the primary's rules that replicate to this replica."""
+    url = copies.standby.client.connection.endpoint[0]
+    return rules_for(copies.primary, f"{urlsplit(url).netloc}/{copies.standby.name}")
+
+
 def audit(
     buckets: Iterable[Copies], lines: Lines, patience: float, ignore: Sequence[str] = ()
+) -> list[str]:
+    """Return what is wrong with the replicas of these buckets."""
+    pairs = (Replicated(copies, rules_of(copies), ignore) for copies in buckets)
+    return compare_all(pairs, lines, patience)[1]
+
+
+def compare_all(
+    pairs: Iterable[Replicated], lines: Lines, patience: float
 ) -> tuple[int, list[str]]:
     """Return the number of the primary's versions, and what is wrong with their replicas."""
     result, problems = Comparison(lines, patience), []
-    for copies in buckets:
-        name, url = copies.primary.name, copies.standby.client.connection.endpoint[0]
-        rules = rules_for(copies.primary, f"{urlsplit(url).netloc}/{copies.standby.name}")
-        if not rules:
+    for pair in pairs:
+        name, url = pair.source.name, pair.target.client.connection.endpoint[0]
+        if not pair.rules:
             problems.append(f"{name} has no rule that replicates to {url}; run configure.yml")
-        problems += [paused(name, rule) for rule in rules if not rule["enabled"]]
-        result.add(Replicated(copies, rules, ignore))
+        problems += [paused(name, rule) for rule in pair.rules if not rule["enabled"]]
+        result.add(pair)
     if result.counts:
-        remedies = {
-            "after an undo, run compare.yml with minio_recovery_keep=primary, and after writes on "
-            "the replica, rebuild.yml"
-            if reason == "current"
-            else "resync.yml sends the objects again"
-            for reason in result.counts
+        kinds = {
+            "null"
+            if item.version_id == "null" and item.reason in ("size", "content")
+            else item.reason
+            for item in result.listed
         }
+        remedies = {REMEDIES.get(kind, "resync.yml sends the objects again") for kind in kinds}
         problems.append(f"{result.failure}. Remedy: {'; '.join(sorted(remedies))}")
     return result.versions, problems
 

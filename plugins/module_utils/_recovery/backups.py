@@ -5,21 +5,23 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Mapping
-from functools import partial
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem
 from .._engine.progress import Lines
-from .._operations.versions import LISTED, Bucket, concurrently, served, some
+from .._operations.versions import LISTED, Bucket, served, some
 from .._resources.bucket.resource import BUCKET
-from . import sites
-from .audit import audit
+from . import pull, sites
+from .audit import compare_all, rules_of
 from .conflicts import Copies
-from .retrieve import Loss, losses, restore
+from .proof import Findings, Restorable
+from .retrieve import Result, Retrieval, is_key
 from .sites import Manifest, present, reach
+
+# Number of versions that a failed retrieve names.
+NAMED = 200
 
 
 def _targets(client: Client, manifest: Manifest) -> list[tuple[str, Mapping[str, Any]]]:
@@ -52,26 +54,97 @@ def _copies(
     return Copies(Bucket(client, name), Bucket(reach(client, target, params), target["bucket"]))
 
 
+def _to_read(params: Mapping[str, Any], known: Collection[str]) -> dict[str, str]:
+    """Return the path that minio_recovery_read selects in each bucket."""
+    name, _slash, path = params["read"].partition("/")
+    if params["read"] == "/":
+        return dict.fromkeys(known, "")
+    if params["read"] and name not in known:
+        raise NotPossible(
+            f"minio_recovery_read is {params['read']!r}; give BUCKET, BUCKET/PREFIX/, BUCKET/KEY, "
+            f"or / for all. The buckets are {', '.join(sorted(known))}"
+        )
+    return {name: path} if name else {}
+
+
+def _settle(copies: Copies, lines: Lines) -> Iterator[str]:
+    """Make the replica serve what the primary serves, where the primary has undone a change."""
+    for conflict in copies.conflicts(lines):
+        # A write on the replica may be from a failover.
+        if not conflict.primary or served(conflict.primary) != served(conflict.last):
+            continue
+        if conflict.primary[0].marker and conflict.primary[0].id == "null":
+            copies.standby.client.object("DELETE", copies.standby.name, conflict.key)
+        elif not conflict.settle("primary"):
+            continue
+        yield f"primary: copied {conflict}"
+
+
 def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
-    lines = Lines(params["progress_path"])
+    lines, found = Lines(params["progress_path"]), Findings()
     buckets = [_copies(client, *target, params) for target in _targets(client, manifest)]
+    names = sorted({copies.primary.name for copies in buckets})
+    paths = _to_read(params, names)
+    pairs = [Restorable(copies, rules_of(copies), found) for copies in buckets]
+    # A cluster without the rule, as in a drill, changes no replica.
+    repairs = params["keep"] == "primary" and not client.is_read_only
     changes = [
-        f"primary: copied {conflict}"
-        for copies in (buckets if params["keep"] == "primary" and not client.is_read_only else ())
-        for conflict in copies.conflicts(lines)
-        # Only what the primary has undone. A write on the replica may be from a failover.
-        if served(conflict.primary) == served(conflict.last) != "" and conflict.settle("primary")
+        change
+        for copies, pair in zip(buckets, pairs)
+        if repairs and pair.rules
+        for change in _settle(copies, lines)
     ]
-    versions, problems = audit(buckets, lines, sites.PATIENCE)
+    for pair in pairs:
+        path = paths.get(pair.source.name)
+        if path and not _has(pair.target, path):
+            raise NotPossible(
+                f"minio_recovery_read names {path!r}, but the replica has no such key. "
+                "End a prefix with a slash"
+            )
+    versions, problems = compare_all(pairs, lines, sites.PATIENCE)
+    for pair in pairs:
+        pair.read(paths.get(pair.source.name), repairs and bool(pair.rules), lines)
+    if found.unreadable:
+        problems.append(
+            f"the replica cannot read {found.unreadable.count} of {found.read} versions that were "
+            f"read: {found.unreadable}. Remedy: run compare.yml with minio_recovery_read=/ and "
+            "minio_recovery_keep=primary"
+        )
+    if found.unversioned:
+        problems.append(
+            f"{found.unversioned.count} keys have no copy, because versioning_excluded_prefixes "
+            f"excludes them: {found.unversioned}. Remedy: remove that option and run resync.yml, "
+            "or leave these keys out with the rule's prefix"
+        )
     if problems:
         raise Problem(". ".join(problems), subject="replicas")
-    names = sorted({copies.primary.name for copies in buckets})
     others = [name for name in sites.buckets(client) if name not in names]
+    verdict = "have all that the rules select" if found.left_out else "are complete"
+    remarks = {
+        "versions were repaired": found.repaired,
+        "keys are left out by the rules, and would not come back as they are": found.left_out,
+        "keys are only on a replica, and a restore would bring them back": found.extra,
+        "keys have SSE-C. They cannot be read, and only rebuild.yml brings them back": found.sealed,
+    }
     report = [
-        f"The replicas of {', '.join(names)} are complete: {versions} versions compared.",
+        f"The replicas of {', '.join(names)} {verdict}: {versions} versions compared, "
+        f"{found.read} read.",
+        *(f"{tally.count} {text}: {tally}." for text, tally in remarks.items() if tally),
         f"Not replicated by the manifest: {', '.join(others) or 'none'}.",
     ]
-    return {"buckets": names, "versions": versions, "changes": changes[:LISTED], "report": report}
+    lost = f"A replica cannot read versions that this cluster no longer has: {found.beyond_repair}"
+    return {
+        "buckets": names,
+        "versions": versions,
+        "changes": (changes + [f"repaired {name}" for name in found.repaired.names])[:LISTED],
+        "report": report,
+        "warnings": [lost] if found.beyond_repair else [],
+    }
+
+
+def _has(bucket: Bucket, path: str) -> bool:
+    first = next(bucket.histories(path), None)
+    return bool(first and (not is_key(path) or first[0].key == path))
 
 
 def _chosen(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list[Copies]:
@@ -94,12 +167,9 @@ def _readable(buckets: list[Copies], path: str) -> tuple[list[Copies], list[str]
     found, errors = [], []
     for copies in buckets:
         try:
-            first = next(copies.standby.histories(path), None)
+            found += [copies] * _has(copies.standby, path)
         except Problem as problem:
             errors.append(str(problem))
-            continue
-        if first and (path[-1:] in ("", "/") or first[0].key == path):
-            found.append(copies)
     if not found and not errors:
         raise NotPossible(
             f"minio_retrieve_path names {path or 'all keys'!r}, but no replica has such a key. "
@@ -111,52 +181,64 @@ def _readable(buckets: list[Copies], path: str) -> tuple[list[Copies], list[str]
 def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
     buckets, keep = _chosen(client, manifest, params), params["keep"]
     path, lines = params["path"].partition("/")[2], Lines(params["progress_path"])
+    reads = _to_read(params, {copies.primary.name for copies in buckets})
     lines.tell("listing both sites")
-    buckets, failed = _readable(buckets, path)
-    replaced = [
-        f"{copies.primary.name}/{loss.versions[0].key}"
-        for copies in (() if keep in ("primary", "standby") else buckets)
-        for loss in losses(copies, path)
-        if loss.replaces
+    buckets, errors = _readable(buckets, path)
+    for copies in () if client.is_read_only else buckets:
+        pull.remove_earlier(copies)
+    steps = [
+        Retrieval(
+            copies,
+            path,
+            path if is_key(path) else reads.get(copies.primary.name),
+            keep == "standby",
+            lines,
+        )
+        for copies in buckets
     ]
-    if replaced:
+    plans = [step.plan() for step in steps]
+    if keep != "primary" and (count := sum(plan.replaced.count for plan in plans)):
+        replaced = [name for plan in plans for name in plan.replaced.names]
         raise NotPossible(
-            f"the replica has a newer change of {some(replaced, len(replaced))}. "
+            f"the replica has a newer change of {some(replaced, count)}. "
             "Nothing was changed. Set minio_recovery_keep to `standby` to make those current, or "
-            "to `primary` to leave these keys out"
+            "to `primary` to leave these keys out. After a failed restore of them, choose `standby`"
         )
-
-    def copy(copies: Copies, loss: Loss) -> tuple[Loss, str]:
-        return loss, "" if client.is_read_only else restore(copies, loss)
-
-    versions, hidden = 0, 0
-    changes: list[str] = []
-    for copies in buckets:
-        due = (loss for loss in losses(copies, path) if keep == "standby" or not loss.replaces)
-        for loss, error in concurrently(partial(copy, copies), due):
-            failed += [error] * bool(error)
-            versions, hidden = versions + len(loss.versions), hidden + loss.hidden
-            changes += [f"{copies.primary.name}/{loss.versions[0].key}"] * (len(changes) < LISTED)
-            lines.tell(f"{versions} versions, now in {copies.primary.name}")
-    report = [f"{versions} versions {'would come' if client.is_read_only else 'came'} back."]
-    if failed:
-        raise Problem(f"{report[0]} These have not: {some(failed, len(failed))}")
-    left = Counter(
-        loss.replaces
-        for copies in (() if client.is_read_only else buckets)
-        for loss in losses(copies, path)
-    )
-    if left[True]:
-        report.append(f"{left[True]} keys were left out, and serve what they served.")
-    if left[False]:
-        report.append(
-            f"Versions of {left[False]} keys have expired again. If you need them, set `enabled: "
-            "false` on the bucket's lifecycle rules, and repeat this before rewind.yml."
-        )
-    if hidden:
-        report.append(
-            f"{hidden} of their keys end with a delete marker. rewind.yml undoes a delete."
-        )
-    if not versions and not left:
+    result, filled = Result(), set()
+    for step, plan in zip(steps, plans):
+        name = step.copies.primary.name
+        # From here on, an older version on top is this run's own work.
+        step.overrides = not plan.replaced
+        try:
+            # Another replica of this bucket may have given the versions.
+            step.run(step.plan() if name in filled else plan, result)
+        except Problem as problem:
+            errors.append(f"{name} is unfinished: {problem}. Run retrieve.yml again")
+        filled.add(name)
+    report = _report(result, client.is_read_only)
+    if result.failed:
+        named = some(result.failed.names, result.failed.count, NAMED)
+        errors.append(f"These {result.failed.count} have not: {named}")
+    if errors:
+        raise Problem(" ".join([*report, ". ".join(errors)]))
+    if not (result.versions or result.left_out or result.expired):
         report = ["This cluster has all these versions. rewind.yml makes an older one current."]
-    return {"versions": versions, "changes": changes, "report": report}
+        if any(step.read is None for step in steps):
+            report.append("They were listed, not read. minio_recovery_read=/ also finds damage.")
+    return {"versions": result.versions, "changes": result.keys.names, "report": report}
+
+
+def _report(result: Result, check: bool) -> list[str]:
+    report = [f"{result.versions} versions {'would come' if check else 'came'} back."]
+    if result.left_out:
+        report.append(f"{result.left_out} keys were left out, and serve what they served.")
+    if result.expired:
+        report.append(
+            f"Versions of {result.expired} keys have expired again. If you need them, set "
+            "`enabled: false` on the bucket's lifecycle rules, and repeat this before rewind.yml."
+        )
+    if result.hidden:
+        report.append(
+            f"{result.hidden} of their keys end with a delete marker. rewind.yml undoes a delete."
+        )
+    return report + result.notes

@@ -1,131 +1,278 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Copy versions back from a replica through the controller, with their IDs, times, tags and locks.
+"""Bring back the versions that a bucket lacks. The cluster pulls them, and the controller the rest.
 
 It needs only the account of the replication rule, and never writes to the replica.
 """
 
 from __future__ import annotations
 
-import mmap
-import tempfile
-from collections.abc import Callable, Iterable, Iterator
-from functools import partial
+import itertools
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cached_property
 from typing import NamedTuple
-from urllib.parse import quote, urlencode
 
-from .._api.client import Answer
 from .._api.errors import NotPossible, Rejected, Unreachable
-from .._operations.version_copy import ENCRYPTION, METADATA, head, in_parts, only
-from .._operations.versions import Bucket, Version, joined, served, side_by_side
+from .._engine.progress import Lines, Pace
+from .._operations.reading import damage, impatient
+from .._operations.versions import Tally, Version, concurrently, joined, served, side_by_side
+from . import pull
 from .conflicts import Copies
+from .expiry import Expiry
+from .transfer import transfer
+
+# A batch job looks at every key. It is worth that for one missing version in this many, or for
+# this many bytes.
+JOB_SHARE = 50
+JOB_BYTES = 1 << 30
 
 
 class Loss(NamedTuple):
-    """The versions of a key to copy. `damaged` are the IDs that the primary cannot read."""
+    """A key's history on the primary, and the replica's versions that it lacks or cannot read."""
 
+    ours: list[Version]
+    theirs: list[Version]
     versions: list[Version]
-    damaged: set[str]
-    replaces: bool
-    hidden: bool
+
+    @property
+    def key(self) -> str:
+        return self.theirs[0].key
+
+    @property
+    def after(self) -> list[Version]:
+        return joined(self.ours, self.theirs)
+
+    @property
+    def replaces(self) -> bool:
+        """Whether the copy changes what the primary serves for a key that it has."""
+        return bool(self.ours) and served(self.ours) != served(self.after)
 
 
-def losses(copies: Copies, path: str) -> Iterator[Loss]:
-    """`path` is empty, a prefix with a slash at its end, or a key, whose versions are also read."""
-    primary, standby, single = copies.primary, copies.standby, path[-1:] not in ("", "/")
-    for ours, theirs in (
-        [(primary.history(path), standby.history(path))]
-        if single
-        else side_by_side(primary, standby, path)
-    ):
-        listed = {item.id for item in ours}
-        damaged = {item.id for item in theirs if single and _is_damaged(primary, item)}
-        versions = [item for item in theirs if item.id in damaged or item.id not in listed]
-        after = joined(ours, theirs)
-        if versions and not all(item.marker for item in after):
-            yield Loss(
-                versions, damaged, served(ours) not in ("", served(after)), not served(after)
-            )
+@dataclass
+class Plan:
+    """What the listings show. `listed` counts all versions of the replica."""
+
+    listed: int = 0
+    versions: int = 0
+    size: int = 0
+    hidden: int = 0
+    keys: Tally = field(default_factory=Tally)
+    replaced: Tally = field(default_factory=Tally)
 
 
-def _is_damaged(bucket: Bucket, version: Version) -> bool:
-    try:
-        bucket.read("HEAD", version)
-        all(bucket.chunks(version, 0, version.size))
-    except Rejected as error:
-        return error.status >= 500
-    except Unreachable:  # The server breaks off a download at a lost part.
-        return True
-    return False
+@dataclass
+class Result:
+    """`versions` counts those that the primary has listed afterwards."""
+
+    versions: int = 0
+    hidden: int = 0
+    expired: int = 0
+    left_out: int = 0
+    keys: Tally = field(default_factory=Tally)
+    failed: Tally = field(default_factory=Tally)
+    notes: list[str] = field(default_factory=list)
 
 
-def restore(copies: Copies, loss: Loss) -> str:
-    """Return the first error, or "". The key's other versions are copied anyway."""
-    # The newest comes first, so that no older one is served. A delete marker needs the key.
-    first = [item for item in loss.versions if not item.marker][:1]
-    errors = []
-    for version in dict.fromkeys(first + loss.versions):
-        try:
-            copy = partial(_copy, copies.standby, copies.primary, version)
-            try:
-                copy(version.id in loss.damaged)
-            except Rejected as error:
-                if error.status != 405:
-                    raise
-                # The primary hides the version, and waits for the replica to remove it, too.
-                copy(True)
-        except (NotPossible, Rejected) as problem:
-            errors.append(f"{copies.primary.name}/{version.key}: {problem}")
-    return errors[0] if errors else ""
+@dataclass
+class Retrieval:
+    """`path` and `read` are empty, a prefix with a slash at its end, or a key.
 
+    read: the primary's versions to download, to find damage. None for none.
+    overrides: whether a newer change on the replica may replace what the primary serves.
+    """
 
-def _copy(source: Bucket, target: Bucket, version: Version, damaged: bool) -> None:
-    query = {"versionId": version.id}
-    headers = {
-        "x-amz-replication-status": "REPLICA",
-        "x-minio-source-replication-request": "true",
-        "x-minio-source-mtime": version.modified,
-    }
-    if version.marker:
-        headers["x-minio-source-deletemarker"] = "true"
-        target.client.object("DELETE", target.name, version.key, query, headers)
-        return
-    old = head(source, version)
-    # HEAD silently omits locks that the account may not read. This fails instead.
-    source.lock(version)
-    # Without the name of the key: each site has its own.
-    headers |= only(old, *METADATA, "x-amz-object-lock-")
-    headers |= {ENCRYPTION: old[ENCRYPTION]} if ENCRYPTION in old else {}
-    if tags := source.tags(version):
-        headers["x-amz-tagging"] = urlencode(tags, quote_via=quote)
-    if not damaged:  # The server would take the version for one that has already arrived.
-        headers["x-minio-source-etag"] = version.etag
-    if "-" in version.etag:
-        in_parts(target, version.key, query, headers, _parts(source, version))
-    else:
-        put = partial(target.client.object, "PUT", target.name, version.key, query, headers)
-        _send(source.chunks(version, 0, version.size), put)
+    copies: Copies
+    path: str
+    read: str | None
+    overrides: bool
+    lines: Lines
 
+    def _both(self) -> Iterator[tuple[list[Version], list[Version]]]:
+        primary, standby = self.copies.primary, self.copies.standby
+        if is_key(self.path):
+            return iter([(primary.history(self.path), standby.history(self.path))])
+        return side_by_side(primary, standby, self.path)
 
-def _parts(source: Bucket, version: Version) -> Iterator[Callable[..., str]]:
-    start, number = 0, 0
-    while start < version.size or not number:
-        number += 1
-        size = int(
-            source.read("HEAD", version, {"partNumber": str(number)}).headers["Content-Length"]
+    def _name(self, key: str) -> str:
+        return f"{self.copies.primary.name}/{key}"
+
+    def _is_disputed(self, loss: Loss) -> bool:
+        if self.overrides or not (loss.versions and loss.replaces):
+            return False
+        # An earlier run may have brought back the older versions, and failed at the newest.
+        restored = self.copies.primary.status(loss.ours[0]) == "REPLICA"
+        newest = loss.theirs[0]
+        return not (restored and not newest.marker and damage(self._impatient.standby, newest))
+
+    def plan(self) -> Plan:
+        plan = Plan()
+        for ours, theirs in self._both():
+            plan.listed += len(theirs)
+            self.lines.tell(f"{self.copies.primary.name}: {plan.listed} versions listed")
+            loss = _loss(ours, theirs)
+            if self._is_disputed(loss):
+                plan.replaced.add(self._name(loss.key))
+            elif loss.versions:
+                plan.versions += len(loss.versions)
+                plan.size += sum(version.size for version in loss.versions)
+                plan.hidden += not served(loss.after)
+                plan.keys.add(self._name(loss.key))
+        return plan
+
+    def run(self, plan: Plan, result: Result) -> None:
+        """Copy, and compare afterwards. In check mode, only count."""
+        result.left_out += plan.replaced.count
+        result.hidden += plan.hidden
+        for name in plan.keys.names:
+            result.keys.add(name)
+        if not plan.versions and self.read is None:
+            return
+        check = self.copies.primary.client.is_read_only
+        worthwhile = plan.versions * JOB_SHARE >= plan.listed or plan.size >= JOB_BYTES
+        # A job can leave out no key.
+        by_job = (
+            plan.versions > 0 and worthwhile and not (check or plan.replaced or is_key(self.path))
         )
-        yield partial(_send, source.chunks(version, start, start + size))
-        start += size
+        obstacle = (
+            pull.pull(self.copies, self.path, plan.listed, self.lines) if by_job else "no job"
+        )
+        pulled, copied, done = plan.versions if by_job else 0, 0, 0
+        pace = Pace(unit=lambda count: f"{count:.0f} versions")
 
+        def finish(loss: Loss) -> tuple[Loss, int, list[str], int]:
+            """Return the loss with its damage, its unlisted versions, errors, and arrivals."""
+            absent = len(loss.versions)
+            if not obstacle and absent and self._has_expired(loss):
+                return loss, absent, [], 0
+            loss = self._with_damage(loss)
+            return loss, absent, *(([], len(loss.versions)) if check else self._restore(loss))
 
-def _send(chunks: Iterable[bytes], put: Callable[..., Answer]) -> str:
-    """Upload from a temporary file, because a part can be larger than memory. Return the ETag."""
-    with tempfile.TemporaryFile() as file:
+        for loss, absent, errors, arrived in concurrently(finish, self._due()):
+            pulled, copied, done = pulled - absent, copied + arrived, done + len(loss.versions)
+            result.expired += not errors and arrived < len(loss.versions)
+            for error in errors:
+                result.failed.add(error)
+            if arrived and not absent:
+                result.keys.add(self._name(loss.key))
+            total = 0 if by_job else plan.versions
+            self.lines.tell(f"{self._name(loss.key)}, by the controller: {pace.text(done, total)}")
+        result.versions += max(pulled, 0) + copied
+        if by_job and obstacle and copied:
+            result.notes.append(f"The controller has copied {copied} versions, because {obstacle}.")
+
+    def _due(self) -> Iterator[Loss]:
+        for loss in itertools.starmap(_loss, self._both()):
+            if loss.theirs and (loss.versions or self._reads(loss.key)):
+                if not self._is_disputed(loss):
+                    yield loss
+                elif self._reads(loss.key):
+                    yield loss._replace(versions=[])
+
+    def _reads(self, key: str) -> bool:
+        if self.read is None:
+            return False
+        return key == self.read if is_key(self.read) else key.startswith(self.read)
+
+    @cached_property
+    def _impatient(self) -> Copies:
+        return Copies(impatient(self.copies.primary), impatient(self.copies.standby))
+
+    def _with_damage(self, loss: Loss) -> Loss:
+        ours = {item.id: item for item in loss.ours if not item.marker}
+        versions = [
+            item
+            for item in loss.theirs
+            if item in loss.versions
+            or self._reads(loss.key)
+            and item.id in ours
+            # Two null versions can be different objects.
+            and (item.size, item.modified) == (ours[item.id].size, ours[item.id].modified)
+            and damage(self._impatient.primary, ours[item.id])
+        ]
+        return loss._replace(versions=versions)
+
+    @cached_property
+    def _expiry(self) -> Expiry:
+        return Expiry(self.copies.primary)
+
+    def _has_expired(self, loss: Loss) -> bool:
+        """Whether the lifecycle rules explain why versions that a job has copied are gone."""
+        return self._expiry.covers(loss.key) and (
+            served(loss.ours) == served(loss.theirs)
+            or not loss.theirs[0].marker
+            and self._expiry.hides(loss.theirs[0], self.copies.standby)
+        )
+
+    @cached_property
+    def _encrypts(self) -> bool:
         try:
-            file.writelines(chunks)
-            file.flush()
-        except OSError as error:
-            raise NotPossible(f"{error.strerror}; set TMPDIR to a directory with room") from None
-        body = memoryview(mmap.mmap(file.fileno(), 0)) if file.tell() else b""
-        return put(body=body).headers["ETag"]
+            self.copies.primary.client.kms("status", attempt="read the status of the KMS")
+        except Rejected as error:
+            return error.status != 501
+        return True
+
+    def _restore(self, loss: Loss) -> tuple[list[str], int]:
+        """Copy a key, newest version first. Return the errors, and how many versions arrived."""
+        if not loss.versions:
+            return [], 0
+        primary, errors, blocked = self.copies.primary, {}, ""
+        listed, dated = {item.id for item in loss.ours}, _in_order(loss.theirs)
+        lonely = loss.theirs[0] if loss.theirs[0].marker and not loss.ours else None
+        for version in loss.versions:
+            if error := blocked or self._copy(dated[version.id], version.id in listed):
+                errors[version.id] = error
+                blocked = blocked or "its delete marker has not come back" * version.marker
+            elif lonely and not version.marker:
+                # A lifecycle rule can remove a delete marker while it has no version below it.
+                if served(primary.history(loss.key)):
+                    blocked = self._copy(dated[lonely.id], False)
+                lonely = None
+        now = primary.history(loss.key)
+        missing = {item.id for item in loss.versions} - {item.id for item in now}
+        if not self._expiry.covers(loss.key):
+            errors = dict.fromkeys(missing, "the cluster does not list it after the copy") | errors
+        if loss.theirs[0].id in errors and served(now) not in ("", loss.theirs[0].id):
+            errors[loss.theirs[0].id] += ", so the key serves another version"
+        messages = [f"{self._name(loss.key)} (version {one}): {errors[one]}" for one in errors]
+        return messages, len(loss.versions) - len(missing | errors.keys())
+
+    def _copy(self, version: Version, replace: bool) -> str:
+        """Return the error, or "". Raises if a site no longer answers."""
+        source, target = self._impatient.standby, self.copies.primary
+        try:
+            try:
+                transfer(source, target, version, replace, self._encrypts)
+            except Rejected as error:
+                # The primary waits for the replica to remove the version, or has lost its metadata.
+                if replace or error.status != 405 and error.status < 500:
+                    raise
+                transfer(source, target, version, True, self._encrypts)
+        except (NotPossible, Rejected) as problem:
+            return str(problem)
+        except Unreachable as problem:
+            target.history(version.key)
+            return damage(source, version) or problem.reason
+        return ""
+
+
+def is_key(path: str) -> bool:
+    return path[-1:] not in ("", "/")
+
+
+def _loss(ours: list[Version], theirs: list[Version]) -> Loss:
+    listed = {item.id for item in ours}
+    # Delete markers alone would hide nothing.
+    worthless = all(item.marker for item in (*ours, *theirs))
+    return Loss(ours, theirs, [item for item in theirs if not (worthless or item.id in listed)])
+
+
+def _in_order(history: list[Version]) -> dict[str, Version]:
+    """Date each version after the one below it. A listing has only milliseconds."""
+    dated = {}
+    for _time, group in itertools.groupby(reversed(history), lambda item: item.modified):
+        for number, item in enumerate(group):
+            later = f"{item.modified[:-1]}999{min(number, 999):03}Z"
+            dated[item.id] = item._replace(modified=later) if number else item
+    return dated

@@ -15,7 +15,7 @@ from .._engine.action import Step
 from .._engine.progress import Lines
 from .._engine.validation import from_json
 from .._manifest.manifest import read
-from . import backups, readiness
+from . import backups, owners, readiness
 from . import sites as shared
 from .audit import audit
 from .peer import Peer, other_site
@@ -25,7 +25,7 @@ from .sites import Manifest, Sites, buckets, deployment, desired, filled, presen
 SPEC: dict[str, dict[str, Any]] = {
     "action": {
         "type": "str",
-        "choices": ["failover", "locate", "rebuild", "failback", "compare", "retrieve"],
+        "choices": ["failover", "locate", "rebuild", "failback", "compare", "retrieve", "claim"],
         "required": True,
     },
     "cluster": {"type": "str", "required": True},
@@ -44,6 +44,7 @@ SPEC: dict[str, dict[str, Any]] = {
     },
     "keep": {"type": "str", "choices": ["primary", "standby", "both"]},
     "path": {"type": "str", "default": ""},
+    "read": {"type": "str", "default": ""},
     "hosts": {"type": "list", "elements": "str", "default": []},
     "wait_timeout": {"type": "int", "default": 3600},
     "progress_path": {"type": "path"},
@@ -87,14 +88,14 @@ def _failover(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     if not sites.primary_answers or standby.is_lost():
         report.append("The objects were not compared with the primary")
     elif check:
-        problems += audit(standby.copies(), sites.lines, shared.PATIENCE)[1]
+        problems += audit(standby.copies(), sites.lines, shared.PATIENCE)
         report += [f"A failover will ask, because {keys}" for keys in [standby.disputed()] if keys]
     elif not standby.serves():
         standby.ask()
         standby.settle()
         # After `both`, the standby may rightly serve a write of its own.
         ignore = ("current",) if sites.params["keep"] == "both" else ()
-        if behind := audit(standby.copies(), sites.lines, shared.PATIENCE, ignore)[1]:
+        if behind := audit(standby.copies(), sites.lines, shared.PATIENCE, ignore):
             raise NotPossible(". ".join(behind))
         report.append("The primary still answers: stop its clients first")
     if check and problems:
@@ -143,6 +144,8 @@ def _failback(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
 
 
 STEPS = {"failover": _failover, "locate": _rebuild, "rebuild": _rebuild, "failback": _failback}
+# These need no administrator of the other site.
+BACKUP_STEPS = {"compare": backups.compare, "retrieve": backups.retrieve, "claim": owners.claim}
 
 
 def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> Peer | Replica:
@@ -209,9 +212,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if problems:
         raise NotPossible("; ".join(problems))
     desired(manifest)
-    step = {"compare": backups.compare, "retrieve": backups.retrieve}.get(
-        params["action"], _recover
-    )
+    step = BACKUP_STEPS.get(params["action"], _recover)
     value: dict[str, Any] = {"missing": [], "versions": 0, "restart_needed": False}
     value |= step(client, manifest, params)
     warnings = value.pop("warnings", ())

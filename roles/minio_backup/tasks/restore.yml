@@ -48,6 +48,7 @@
     key: "{{ minio_backup_restore_key }}"
     cluster: "{{ minio_backup_restore_confirm }}"
     overwrite: "{{ minio_backup_restore_overwrite | bool }}"
+    replication: "{{ not minio_drill | bool }}"
   register: __minio_backup_restored
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"

@@ -17,6 +17,9 @@ minio_secret_generations: {}
 # Set to true for one run after you change the master secret, so that existing users and service accounts get their new secret keys.
 minio_secret_update: false
 
+# Set to true in the inventory of a test cluster that is a copy of another one. It then gets no replication, and only reads the backup site.
+minio_drill: false
+
 # The root credentials of the cluster.
 minio_server_root_user: "{{ minio_cluster_name }}-root"
 minio_server_root_password: "{{ lookup('oracle1.minio.secret', 'root') }}"

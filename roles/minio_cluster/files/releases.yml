@@ -1069,3 +1069,13 @@ integrity_faults:
     title: Batch jobs, forms and copies bypass default encryption, quotas or events
     fixed_in: []
     covered_by: []
+  - id: DATA-110
+    severity: medium
+    title: A batch job that pulls serves deleted objects, or replaces a null version
+    fixed_in: []
+    covered_by: []
+  - id: DATA-111
+    severity: medium
+    title: A replica serves objects that were deleted before the replication rule
+    fixed_in: []
+    covered_by: []

@@ -31,6 +31,13 @@ argument_specs:
           secret.
         type: bool
         default: false
+      minio_drill:
+        description: >-
+          Whether this is a test cluster with a copy of another cluster's inventory. C(configure.yml) and C(restore.yml) then give it no replication,
+          so it only reads the backup site.
+        type: bool
+        default: false
+        version_added: 1.5.0
       minio_server_root_user:
         description: Name of the root user.
         type: str

@@ -70,3 +70,7 @@ argument_specs:
   credentials:
     short_description: Internal. Show an account's credentials, or write them to a file or a client folder
     description: For the roles and playbooks of this collection.
+
+  claim:
+    short_description: Internal. Reject replication into another cluster's backup
+    description: For the roles and playbooks of this collection.

@@ -1,4 +1,7 @@
 ---
+- name: Check the replication targets
+  ansible.builtin.import_tasks: claim.yml
+
 - name: Reconcile the manifest
   ansible.builtin.import_tasks: reconcile.yml
 

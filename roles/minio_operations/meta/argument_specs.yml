@@ -63,6 +63,13 @@ argument_specs:
         description: What C(retrieve.yml) brings back from the replica. V(BUCKET), V(BUCKET/PREFIX/), V(BUCKET/KEY), or V(/) for all replicated buckets.
         type: str
         default: ""
+      minio_recovery_read:
+        description: >-
+          What to download in full, to find damage. C(compare.yml) reads it on the replica, and C(retrieve.yml) on the cluster.
+          V(BUCKET), V(BUCKET/PREFIX/), V(BUCKET/KEY), or V(/) for all replicated buckets.
+        type: str
+        default: ""
+        version_added: 1.5.0
       minio_recovery_keep:
         description: Whose state stays current for keys that the sites serve differently. Without it, a step names these keys and stops.
         type: str

@@ -7,13 +7,19 @@ ansible_control_path_dir: ~/.ansible/cp/{{ minio_cluster_name }}
 minio_server_manage_hosts_file: true
 minio_preflight_resources: warn
 
-# One drive or more.
+# With two drives or more, a monthly scrub repairs bit rot, and alerts if it cannot. With one, only compare.yml finds bit rot.
 minio_server_drives:
   - {path: /mnt/minio/drive1, device: /dev/sdb, format: true}
 
 # No write replaces a version, and no backdated write lets one expire early.
 minio_server_settings:
   MINIO_KEEP_VERSIONS: "on"
+
+# Name who gets the alerts of this site (docs/monitoring.md#receive-alerts). They need no Grafana.
+# minio_prometheus_receivers:
+#   - name: operators
+#     email: {to: ops@example.com, from: backup@example.com, smarthost: "mail.example.com:587"}
+minio_grafana_install: false
 
 # Needed if the cluster encrypts objects.
 # minio_server_encryption: all

@@ -5,6 +5,8 @@ minio_configure_manifest:
     - name: oracle1-backups
       object_lock: true
       lifecycle: [{id: old-versions, noncurrent_expire_days: 90}]
+    # Records which cluster replicates into each bucket, so that a second one is rejected.
+    - {name: oracle1-sources, versioning: enabled}
 
   # The cluster's account. It adds versions and delete markers, and reads them back.
   users:

@@ -33,11 +33,13 @@ func admitVersion(ctx context.Context, bucket, object, versionID string, meta ma
 	if versionID == nullVersionID && (key != object || !globalBucketVersioningSys.PrefixEnabled(bucket, key)) {
 		return nil // Folder markers and unversioned keys have no history.
 	}
-	_, err := newObjectLayerFn().GetObjectInfo(ctx, bucket, key, ObjectOptions{VersionID: versionID, NoLock: true})
+	stored, err := newObjectLayerFn().GetObjectInfo(ctx, bucket, key, ObjectOptions{VersionID: versionID, NoLock: true})
 	switch {
 	case isErrObjectNotFound(err) || isErrVersionNotFound(err):
 		setStamp(meta, ReplicaTimestamp, UTCNow())
 		return nil
+	case err == nil && isReplicaWrite(meta) && sameMillisecond(stored.ModTime, opts.MTime):
+		return cmp.Or[error](updateResentReplica(ctx, newObjectLayerFn(), stored, meta, opts), PreConditionFailed{})
 	case err == nil || isErrMethodNotAllowed(err):
 		return PreConditionFailed{} // A source takes this for a version that has already arrived.
 	}

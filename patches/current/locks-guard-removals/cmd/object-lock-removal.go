@@ -150,10 +150,10 @@ func checkReplacement(ctx context.Context, bucket, object, versionID string, met
 	case err != nil:
 		return err
 	}
-	if err = checkRemoval(version, nil); err == nil || !version.ModTime.Equal(opts.MTime) {
+	if err = checkRemoval(version, nil); err == nil || !sameMillisecond(version.ModTime, opts.MTime) {
 		return err
 	}
-	if meta[ReservedMetadataPrefixLower+ReplicaStatus] == replication.Replica.String() {
+	if isReplicaWrite(meta) {
 		if err := updateResentReplica(ctx, store, version, meta, opts); err != nil {
 			return err
 		}

@@ -16,13 +16,13 @@ import (
 func awaitsPurge(fi FileInfo) bool { return !fi.VersionPurgeStatus().Empty() }
 
 // purgedVersionID is the version ID by which the rules judge a delete: none for a delete marker.
-// A marker without a status comes from an expiry, or is older than the rule. As upstream does, a
-// target that takes no version deletes gets no such marker, unless a resync asks for everything.
+// A marker without a status comes from an expiry, or is older than the rule. As upstream does, a target
+// that takes no version deletes gets no marker that may be an expiry's, unless a resync asks for everything.
 func (c replicationConfig) purgedVersionID(version ObjectInfo) string {
 	resynced := c.remotes != nil && slices.ContainsFunc(c.remotes.Targets, func(target madmin.BucketTarget) bool {
 		return version.ModTime.Before(target.ResetBeforeDate)
 	})
-	if version.VersionPurgeStatus.Empty() && version.VersionID != nullVersionID && (version.ReplicationStatusInternal != "" || resynced) {
+	if version.VersionPurgeStatus.Empty() && version.VersionID != nullVersionID && (version.ReplicationStatusInternal != "" || resynced || deletedBeforeRule(version)) {
 		return ""
 	}
 	return version.VersionID

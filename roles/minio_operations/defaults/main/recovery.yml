@@ -6,3 +6,5 @@ minio_standby: {}
 minio_recovery_keep: ""
 # What retrieve.yml brings back from the replica: BUCKET, BUCKET/PREFIX/, BUCKET/KEY, or / for all replicated buckets.
 minio_retrieve_path: ""
+# What to download in full, to find damage: on the replica with compare.yml, on the cluster with retrieve.yml. A path as above.
+minio_recovery_read: ""

@@ -6,6 +6,7 @@
     standby: "{{ minio_standby }}"
     keep: "{{ minio_recovery_keep | default(omit, true) }}"
     path: "{{ lookup('oracle1.minio.preflight_options', answer='minio_retrieve_path') }}"
+    read: "{{ lookup('oracle1.minio.preflight_options', answer='minio_recovery_read') }}"
     hosts: "{{ (__minio_hosts + __minio_hosts | map('extract', hostvars) | map(attribute='ansible_host', default='') + [minio_lb_address]) | select }}"
     manifest: "{{ dict(__minio_manifest_names | zip(query('ansible.builtin.vars', *__minio_manifest_names))) | oracle1.minio.manifest }}"
     manifest_file: "{{ minio_configure_manifest_file | default(omit, true) }}"

@@ -68,7 +68,8 @@ __minio_awx_templates:
     survey:
       - {variable: minio_retrieve_path, question: "Which bucket, bucket/prefix/ or bucket/key?"}
       - &keep {variable: minio_recovery_keep, question: "Only if an earlier job has asked: keep primary, standby or both?", default: ""}
-  - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*keep]}
+      - &read {variable: minio_recovery_read, question: "Read which bucket, bucket/prefix/ or bucket/key in full? / is all.", default: ""}
+  - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*keep, *read]}
   - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true, survey: [*keep]}
   - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site.", survey: [*keep]}
   - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover.", survey: [*keep]}

@@ -1,0 +1,115 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cluster and the backup site of inventories/backup and docs/object_backup.md, on loopback."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+import shutil
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+import yaml
+
+from tests.support import ROOT
+from tests.support.collection.modules import account, execute, module
+from tests.support.nodes import Nodes
+from tests.support.replicas import version_ids
+from tests.support.s3 import must
+from tests.support.waiting import until
+
+GUIDE, SECRET, NAME = (
+    (ROOT / "docs/object_backup.md").read_text(),
+    "the-replicators-secret",
+    "oracle1-backups",
+)
+SAMPLE = ROOT / "inventories/backup/group_vars/all"
+
+
+class Backup:
+    def __init__(self, cluster: Nodes, site: Nodes) -> None:
+        self.cluster, self.site = cluster, site
+        theirs = yaml.safe_load((SAMPLE / "manifest.yml").read_text())["minio_configure_manifest"]
+        theirs["users"][0]["secret_key"] = SECRET
+        module(site, "apply", manifest=theirs)
+        (block,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
+        self.manifest = yaml.safe_load(block)["minio_configure_manifest_backup"]
+        (self.bucket,) = self.manifest["buckets"]
+        self.bucket["replication"][0]["target"] |= {"endpoint": site.url(1), "secret_key": SECRET}
+
+    def configure(self, **more) -> None:
+        self.bucket |= more
+        module(self.cluster, "apply", manifest=self.manifest)
+
+    def step(self, action: str, check: bool = False, **more) -> str:
+        """Return the error, or the report."""
+        given = {
+            "action": action,
+            "cluster": "oracle1",
+            "manifest": json.dumps(self.manifest),
+            **more,
+        }
+        result = execute("standby", account(self.cluster) | given, check)
+        return result.get("msg") or " ".join(result["standby"]["report"])
+
+    def put(self, key: str, body: bytes = b"good", **headers: str) -> str:
+        version = must(self.cluster.put(1, f"/{NAME}/{key}", body, **headers)).version
+        until("its copy", lambda: version in version_ids(self.site, f"/{NAME}"))
+        return version
+
+    def state(self) -> list:
+        s3 = self.cluster.s3()
+        listed = s3.list_object_versions(Bucket=NAME)
+        for item in listed["Versions"]:
+            where = {"Bucket": NAME, "Key": item["Key"], "VersionId": item["VersionId"]}
+            got = s3.get_object(**where)
+            item |= {
+                name: got[name]
+                for name in got
+                if re.match("Content|Meta|ObjectLock|ServerSide|Expires", name)
+            }
+            item |= {
+                "body": hash(got["Body"].read()),
+                "tags": s3.get_object_tagging(**where)["TagSet"],
+            }
+        return listed["Versions"] + listed["DeleteMarkers"]
+
+    def lose_cluster(self) -> None:
+        """Start the cluster again with empty drives."""
+        self.cluster.kill(1)
+        shutil.rmtree(self.cluster.directory)
+        self.cluster.__enter__()
+
+    def resync(self) -> str:
+        """Return the error, if any."""
+        target = self.bucket["replication"][0]["target"]
+        login = {name: target[name] for name in ("endpoint", "access_key", "secret_key")}
+        given = {"buckets": [NAME], "targets": [login], "wait_timeout": 60}
+        return execute("replication_resync", account(self.cluster) | given, False).get("msg", "")
+
+
+def kms(name: str, everything: bool = False) -> dict[str, str]:
+    """Return the settings of a site with its own key."""
+    automatic = {"MINIO_KMS_AUTO_ENCRYPTION": "on"} if everything else {}
+    return {"MINIO_KMS_SECRET_KEY": f"{name}:{name * 42}A=", **automatic}
+
+
+def rot(nodes: Nodes, key: str) -> None:
+    """Change some bytes in every shard of a key's versions."""
+    for part in nodes.directory.glob(f"*/{NAME}/{key}/*/part.*"):
+        with part.open("r+b") as file:
+            file.seek(part.stat().st_size // 2)
+            file.write(b"bit rot")
+
+
+@contextlib.contextmanager
+def sites(folder: Path, ours: Mapping[str, str], theirs: Mapping[str, str]) -> Iterator[Backup]:
+    settings = yaml.safe_load((SAMPLE / "main.yml").read_text())["minio_server_settings"]
+    with (
+        Nodes(folder / "a", 1, 3, environment=ours) as cluster,
+        Nodes(folder / "b", 1, 1, standalone=["drive"], environment={**theirs, **settings}) as site,
+    ):
+        yield Backup(cluster, site)
