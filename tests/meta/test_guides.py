@@ -33,7 +33,7 @@ GUIDES = [
 # The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris and inventory.
 INVENTORIES = (
     "inventory",
-    *(f"inventories/{name}" for name in ("prod", "backup", "adopted", "paris")),
+    *(f"inventories/{name}" for name in ("prod", "backup", "adopted", "paris", "drill")),
 )
 # Valid variables that no argument spec declares. minio_destroy_confirm is an input of destroy.yml,
 # and move.yml passes minio_move_step to the user's own tasks.
