@@ -18,6 +18,11 @@ options:
     description: The result of M(oracle1.minio.drive_speed) for each node.
     type: dict
     default: {}
+  probes:
+    description: The result of M(oracle1.minio.endpoint_info) with C(timed) for each node.
+    type: dict
+    default: {}
+    version_added: 1.5.0
   usable:
     description: The share of the raw capacity that holds data.
     type: float
@@ -44,7 +49,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 benchmark:
-  description: Its C(table) has the results and the bottleneck, as lines.
+  description: Its C(table) has the results, the bottleneck and the slow parts, as lines.
   returned: success
   type: dict
 requests:

@@ -48,6 +48,19 @@ options:
     type: list
     elements: str
     version_added: 1.5.0
+  timed:
+    description: Time the responses of other nodes.
+    type: dict
+    version_added: 1.5.0
+    suboptions:
+      own:
+        description: The name of this node.
+        type: str
+        required: true
+      urls:
+        description: The URL of each node, by name.
+        type: dict
+        required: true
   acme:
     description: Check the public certificate that the load balancer on this host serves.
     type: dict
@@ -150,6 +163,11 @@ peers:
   type: list
   elements: dict
   version_added: 1.2.0
+response_times:
+  description: Mean seconds of a response, for up to three other nodes that are up.
+  returned: with O(timed)
+  type: dict
+  version_added: 1.5.0
 vip_rivals:
   description: MAC addresses of other machines that answer ARP requests for O(vip).
   returned: when this host holds O(vip)
@@ -242,7 +260,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.oracle1.minio.plugins.module_utils._converge import services
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import acme, system
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import vip as free_address
-from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain, targets
+from ansible_collections.oracle1.minio.plugins.module_utils._node import (
+    lb_drain,
+    response_times,
+    targets,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
 
 
@@ -295,6 +317,13 @@ def main() -> None:
             "peers": {"type": "list", "elements": "str", "default": []},
             "vip": {"type": "str", "default": ""},
             "services": {"type": "list", "elements": "str"},
+            "timed": {
+                "type": "dict",
+                "options": {
+                    "own": {"type": "str", "required": True},
+                    "urls": {"type": "dict", "required": True},
+                },
+            },
             "acme": {
                 "type": "dict",
                 "options": {
@@ -328,6 +357,8 @@ def main() -> None:
         result["services"] = services.state(
             lambda argv: module.run_command(argv, check_rc=True)[1], module.params["services"]
         )
+    if module.params["timed"]:
+        result["response_times"] = response_times.measure(**module.params["timed"])
     if module.params["acme"]:
         result["acme"] = acme.state(**module.params["acme"], timeout=server.timeout)
     if not result["ok"] and module.params["unit"]:

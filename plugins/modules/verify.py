@@ -13,6 +13,7 @@ description:
     M(oracle1.minio.endpoint_info) from every host, with the expected values.
   - Writes an object of 6 MiB in two parts, reads it back, compares it and deletes it.
   - Lets the server test its replication targets, other sites, tiers and notification targets.
+  - Warns of a drive or host that is much slower than its peers.
   - Fails with a list of all failed checks. Removes the test bucket and test object that it created.
 author: The oracle1.minio maintainers (@oracle1)
 extends_documentation_fragment:
@@ -137,7 +138,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.connection impo
     arguments,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import protection, remotes
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
+    protection,
+    remotes,
+    slow_parts,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
     Expected,
     check_accounts,
@@ -146,6 +151,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     check_probes,
     check_protection,
     check_redundancy,
+    check_speed,
     check_write_quorum,
     failure,
     round_trip,
@@ -201,7 +207,7 @@ def main() -> None:
     try:
         connection = client_module.Connection(**arguments(module))
         client = client_module.Client(connection)
-        info = client.admin("GET", "info", attempt="read the cluster's state").json()
+        info = slow_parts.server_info(client)
         if not params["probes"]:
             checks.append(check_write_quorum(wanted, info))
         checks += check_info(wanted, info)
@@ -211,6 +217,7 @@ def main() -> None:
         )
         if params["redundancy"]:
             checks.append(check_redundancy(params["redundancy"]))
+        checks.append(check_speed(info, params["probes"]))
         checks += remotes.checks(client, info)
         checks.append(round_trip(client, params["bucket"]))
     except Problem as error:

@@ -155,7 +155,7 @@ def link_between_two_nodes_lost(_monitor, nodes):
                 return
 
 
-def slow_drives(_monitor, nodes):
+def most_drives_slow(_monitor, nodes):
     must(nodes.put(1, "/probe/slow", b"x"))
     with contextlib.ExitStack() as stack:
         for node in (1, 2):

@@ -10,11 +10,11 @@ import time
 
 import pytest
 
-from tests.alerts import TABLE, WATCH, cluster_faults, host_faults, remote_faults
+from tests.alerts import TABLE, WATCH, cluster_faults, host_faults, remote_faults, slow_faults
 from tests.support.collection.monitor import monitored
 from tests.support.waiting import eventually
 
-FAULTS = vars(cluster_faults) | vars(host_faults) | vars(remote_faults)
+FAULTS = vars(cluster_faults) | vars(host_faults) | vars(remote_faults) | vars(slow_faults)
 # Faults share a cluster if neither can raise or hold back the other's alerts.
 TOGETHER = [
     "fast_growth scrub_stops scanner_stops".split(),
@@ -24,7 +24,10 @@ TOGETHER = [
     "wrong_keys too_many_requests replica_refuses_writes many_requests_fail".split(),
     [name for name in TABLE if name in vars(host_faults) and name != "backup_host_reinstalled"],
 ]
-CASES = TOGETHER + [[name] for name in TABLE if not any(name in case for case in TOGETHER)]
+# test_slow_parts.py causes the slow faults.
+CASES = TOGETHER + [
+    [name] for name in TABLE if not any(name in case for case in (*TOGETHER, vars(slow_faults)))
+]
 # Thresholds of hours or thousands of objects, lowered for the fault that must reach them.
 LIMITS = {
     "scanner_stops": {"scanner_hours": 0.3, "usage_hours": 0.6},

@@ -28,6 +28,7 @@ TARGETS = {
     "minio-bucket": 1,
     "minio-usage": 1,
     "minio-node": 3,
+    "minio-drive-latency": 3,
     "minio-resource": 1,
     "node": len(LAB),
     "prometheus": len(MONITORS),

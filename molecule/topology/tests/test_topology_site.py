@@ -153,8 +153,8 @@ def test_own_prometheus_loads_the_exported_files_and_ignores_its_other_targets(s
         ]
     ) as process:
         try:
-            # Five jobs on four nodes, and five node exporters.
-            assert eventually(lambda: query("sum(up) == 25"), 180), query("up == 0")
+            # Six jobs on four nodes, and five node exporters.
+            assert eventually(lambda: query("sum(up) == 29"), 180), query("up == 0")
             lifetimes = 'oracle1_minio_certificate_lifetime_seconds{endpoint="public"}'
             assert eventually(lambda: len(query(lifetimes)) == 3, 120)
             assert query('ALERTS{endpoint="public"}') == []

@@ -17,6 +17,7 @@ from .health import Node
 # The scrape jobs of the role minio_prometheus. Preflight rejects these names for other jobs.
 JOBS = (
     *(f"minio-{name}" for name in "cluster bucket usage node resource bucket-requests".split()),
+    "minio-drive-latency",
     "node",
     "prometheus",
     "alertmanager",

@@ -16,10 +16,12 @@ from .._api.errors import NotPossible, Problem
 from .._common.basics import size
 from .._engine.action import Step
 from .._resources.bucket.resource import BUCKET
+from . import slow_parts
 from .versions import WORKERS, Bucket, some
 
 SPEC: dict[str, dict[str, Any]] = {
     "drives": {"type": "dict", "default": {}},
+    "probes": {"type": "dict", "default": {}},
     "usable": {"type": "float", "required": True},
     "confirmed": {"type": "bool", "default": False},
 }
@@ -149,6 +151,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     def act() -> tuple[bool, Mapping[str, Any]]:
         parts = [_drives(params["drives"], params["usable"])]
         parts += [_network(client, params["usable"])] if len(servers) > 1 else []
-        return False, {"table": table(parts, _s3(client, min(MOST, free // 4)))}
+        lines = table(parts, _s3(client, min(MOST, free // 4)))
+        slow = slow_parts.find(slow_parts.server_info(client), params["probes"])
+        return False, {"table": lines + [f"WARNING: {part}" for part in slow]}
 
     return Step(False, {"table": []}, act)

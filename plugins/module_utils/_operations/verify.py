@@ -25,7 +25,7 @@ from .._api.errors import Rejected
 from .._api.transport import pools
 from .._resources.iam import reaching_further
 from .._resources.strict import CLOSED, read_more_strictly
-from . import protection
+from . import protection, slow_parts
 from .cluster_info import erasure_sets
 
 try:
@@ -223,6 +223,10 @@ def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
         for drive in drives
         if drive.get("state") != "ok" or drive.get("healing")
     ]
+    if absent:
+        absent.append("see docs/emergencies.md#a-host-is-dead")
+    elif any(drive.get("state") != "ok" for drive in drives):
+        broken.append("see docs/emergencies.md#a-drive-is-dead")
     if len(drives) != expected.drives:
         broken.append(f"{len(drives)} drives seen, {expected.drives} expected")
     stamps = {
@@ -279,6 +283,14 @@ def check_protection(
     return checks
 
 
+def check_speed(info: Mapping[str, Any], probes: Mapping[str, Any]) -> dict[str, Any]:
+    """Warn of slow parts. It never fails: one sample on a busy host must not stop a playbook."""
+    warnings = [f"WARNING: {part}" for part in slow_parts.find(info, probes)]
+    return check(
+        "speed", [], "; ".join(warnings) or f"{slow_parts.compared(info, probes)}: none is slow"
+    )
+
+
 def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
     """Report accounts whose real permissions differ from their policies. This check never fails.
 
@@ -320,6 +332,8 @@ def round_trip(client: Client, bucket: str, size: int = 6 * 2**20) -> dict[str, 
         except (minio.error.MinioException, urllib3.exceptions.HTTPError) as error:
             found = [f"{type(error).__name__}: {error}"]
         problems += [f"{endpoint}: {problem}" for problem in found]
+    if any("XMinioStorageFull" in problem for problem in problems):
+        problems.append("see docs/emergencies.md#the-cluster-is-full")
     through = " and ".join(connection.endpoint)
     return check(
         "S3 round trip",

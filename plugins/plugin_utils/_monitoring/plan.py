@@ -116,7 +116,7 @@ def collector(inputs: Data) -> dict[str, Any]:
     That script's docstring describes the keys.
     `inputs`: is_server, is_balancer, is_monitor, tls, servers, addresses (by name), ca_file,
     server_name, health_path, healer_dir, ports (minio, balancer, prometheus, nginx_status),
-    listen (the listen addresses of minio and prometheus), acme_file and vip (or empty).
+    listen (the listen addresses of minio and prometheus), acme_file, vip and timed (or empty).
     """
     server, balancer, tls = inputs["is_server"], inputs["is_balancer"], inputs["tls"]
     ports, scheme = inputs["ports"], "https" if tls else "http"
@@ -126,6 +126,7 @@ def collector(inputs: Data) -> dict[str, Any]:
     vip = {"vip": f"{inputs['vip']}:{ports['balancer']}"} if balancer and inputs.get("vip") else {}
     return {
         **vip,
+        **({"timed": inputs["timed"]} if server and inputs.get("timed") else {}),
         "served": {name: f"{local[name]}:{ports[name]}" for name in runs if runs[name] and tls},
         "files": {"ca": inputs["ca_file"], **public} if tls else {},
         "upstreams": {

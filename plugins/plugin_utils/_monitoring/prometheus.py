@@ -30,6 +30,8 @@ WHOLE = (
     "minio_(usage|cluster_(bucket|capacity|drive|health|ilm|nodes|objects|replication|usage|write)"
     "|bucket_(quota|replication|usage))_.*"
 )
+# Matches the name and the label `api` of the series that MinioSlowerThanPeers needs.
+DRIVE_SPEED = "minio_system_drive_(health;|api_latency_micros;storage.RenameData)"
 JOBS = (
     "minio-cluster",
     "minio-bucket",
@@ -37,6 +39,7 @@ JOBS = (
     "minio-node",
     "minio-resource",
     "minio-bucket-requests",
+    "minio-drive-latency",
     "node",
     "prometheus",
     "alertmanager",
@@ -83,6 +86,7 @@ INHIBITS = (
     ("MinioNodeDown", _ABSENCE, ()),
     ("MinioDriveOffline", ("MinioDriveErrors",), ("node", "drive")),
     ("MinioDriveOffline", ("MinioRedundancyReduced",), ()),
+    ("MinioSlowerThanPeers", ("MinioSlowRequests",), ()),
     ("MinioDriveHealing", ("MinioRedundancyReduced",), ()),
     ("MinioReplicationFailing", ("MinioReplicationBacklog",), ()),
     ("MinioWriteQuorumLost", ("MinioBalancerNotServing", *_OUTAGE), ()),
@@ -259,6 +263,15 @@ def config(inputs: Data, external: bool = False) -> dict[str, Any]:
             "metrics_path": "/minio/v2/metrics/node",
             **node,
             "static_configs": each(inputs["servers"], "minio"),
+        },
+        # Only these drive metrics name the erasure set.
+        "minio-drive-latency": {
+            "metrics_path": "/minio/metrics/v3/system/drive",
+            **node,
+            "static_configs": each(inputs["servers"], "minio"),
+            "metric_relabel_configs": [
+                {"source_labels": ["__name__", "api"], "regex": DRIVE_SPEED, "action": "keep"}
+            ],
         },
         # This scrape job reads MinIO's resource metrics (CPU, memory, drives). Any one node reports
         # them for the whole cluster.

@@ -41,6 +41,10 @@ __minio_tls: "{{ minio_tls_source != 'none' }}"
 # Group that may read the host's TLS key. MinIO, Prometheus and Grafana are members.
 __minio_tls_group: minio-tls
 __minio_scheme: "{{ 'https' if __minio_tls else 'http' }}"
+# The arguments with which this node times the responses of others (plugins/module_utils/_node/response_times.py).
+__minio_timed:
+  own: "{{ inventory_hostname }}"
+  urls: "{{ dict(__minio_nodes | zip(__minio_nodes | map('oracle1.minio.url', __minio_scheme, minio_server_api_port))) }}"
 # CA bundle on each host for verifying the cluster's certificates.
 __minio_ca_file: "{{ minio_tls_dir }}/CAs/ca.crt"
 # The PEM text of the cluster's CA bundle, for the hosts and the controller. Empty means the system trust store.

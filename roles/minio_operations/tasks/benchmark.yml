@@ -12,6 +12,14 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
+- name: benchmark | Time the responses of the other nodes
+  oracle1.minio.endpoint_info:
+    url: "{{ __minio_timed.urls[inventory_hostname] }}/minio/health/live"
+    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    timed: "{{ __minio_timed }}"
+  register: __minio_benchmark_probe
+  become: true
+
 - name: benchmark | Measure the drives
   oracle1.minio.drive_speed:
     paths: "{{ minio_server_drives | map(attribute='path') }}"
@@ -21,6 +29,7 @@
 - name: benchmark | Measure the network and S3, for half a minute
   oracle1.minio.benchmark:
     drives: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_benchmark_drives', 'drives']))) }}"
+    probes: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__minio_benchmark_probe'))) }}"
     usable: "{{ __minio_topology.usable }}"
     confirmed: "{{ minio_benchmark_confirm | bool }}"
   register: __minio_benchmark

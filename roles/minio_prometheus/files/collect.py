@@ -8,7 +8,7 @@
 CONFIG is JSON: {"served": {endpoint: "host:port"}, "files": {endpoint: path}, "upstreams": {node: url}, "health": url or "",
 "nginx": url of its stub_status or "", "minio": url of this host's server or "", "ca_file": path or "", "server_name": str, "unit": "minio.service" or "",
 "healer": path of minio-healer's status or ""}. A load balancer with a virtual IP (VIP) also has "vip": "address:port".
-Standard library only.
+A node also has "timed", the arguments of response_times.measure. That file is installed beside this one. Standard library only.
 """
 
 from __future__ import annotations
@@ -49,6 +49,7 @@ HELP = {
     "oracle1_minio_environment_info": "Checksum of the MINIO_* variables of the running server, excluding secrets.",
     "oracle1_minio_requests_limit": "The server's limit of concurrent S3 requests. Further requests get status 429.",
     "oracle1_minio_requests_free": "Number of further concurrent S3 requests that the server would accept.",
+    "oracle1_minio_peer_response_microseconds": "Mean time in which the server of another node responds to this node.",
     "oracle1_minio_repair_pending": "Number of object repairs pending on this node. A MinIO build without this collection's patches reports at most 1.",
     "oracle1_minio_repair_pending_since_timestamp_seconds": "Unix timestamp of the oldest pending repair, or 0 if there is none.",
     "oracle1_minio_repair_failed": "Objects that this node cannot repair.",
@@ -193,6 +194,15 @@ def repairs(config: dict) -> list[tuple[str, dict, float]]:
     return [(f"oracle1_minio_{name}", {}, value) for name, value in values.items()]
 
 
+def peer_responses(timed: dict) -> list[tuple[str, dict, float]]:
+    import response_times
+
+    return [
+        ("oracle1_minio_peer_response_microseconds", {"peer": peer}, seconds * 1e6)
+        for peer, seconds in response_times.measure(**timed).items()
+    ]
+
+
 def nginx_counters(url: str) -> list[tuple[str, dict, float]]:
     """Connection and request counters from nginx's stub_status page."""
     try:
@@ -287,6 +297,8 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
         found += nginx_counters(config["nginx"])
     if config["minio"]:
         found += places(config) + repairs(config)
+    if config.get("timed"):
+        found += peer_responses(config["timed"])
     if config["unit"]:
         checksum = environment(config["unit"])
         if checksum:

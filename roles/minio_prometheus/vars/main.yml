@@ -177,6 +177,7 @@ __minio_prometheus_collector_inputs:
   acme_file: "{{ __minio_lb_acme_dir ~ '/public.crt' if minio_lb_acme_names else '' }}"
   health_path: "{{ minio_lb_health_path }}"
   vip: "{{ minio_lb_address }}"
+  timed: "{{ __minio_timed }}"
   healer_dir: "{{ __minio_healer_state_dir }}"
   ports:
     minio: "{{ minio_server_api_port }}"
@@ -225,6 +226,8 @@ __minio_prometheus_collector_units: [/etc/systemd/system/oracle1-minio-collect.s
 __minio_prometheus_host_files:
   - path: "{{ __minio_prometheus_lib }}"
     state: directory
+  - path: "{{ __minio_prometheus_lib }}/response_times.py"
+    content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_node/response_times.py', rstrip=false) }}"
   - path: "{{ __minio_prometheus_collector }}"
     content: "{{ lookup('ansible.builtin.file', 'collect.py', rstrip=false) }}"
     mode: "0755"

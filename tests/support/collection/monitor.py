@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,6 +16,7 @@ from typing import Any
 
 import yaml
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node import response_times
 from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
 from docs import dashboards
 from roles.minio_prometheus.files import collect
@@ -28,6 +30,14 @@ from tests.support.webhook import Receiver
 from tests.unit.prometheus import rendered
 
 PUBLIC = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
+# The role installs this file beside the collector.
+sys.modules["response_times"] = response_times
+
+
+def fetch_programs() -> None:
+    """Download the monitor's programs now, for a test that then leaves the network."""
+    for name in ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter"):
+        program(name, name)
 
 
 class Monitor(contextlib.ExitStack):
@@ -81,7 +91,7 @@ class Monitor(contextlib.ExitStack):
                 "--cluster.listen-address=",
             )
             until("the heartbeat", lambda: self.heartbeat.events, 120)
-            until("all targets", lambda: self.prometheus.query("sum(up) == 12"), 120)
+            until("all targets", lambda: self.prometheus.query("sum(up) == 15"), 120)
             on_error.pop_all()
         return self
 
@@ -167,6 +177,10 @@ class Monitor(contextlib.ExitStack):
             },
             "health": f"{serving}/minio/health/cluster",
             "minio": f"{self.nodes.url(node)}/",
+            "timed": {
+                "own": f"minio{node}",
+                "urls": {f"minio{n}": self.nodes.url(n) for n in self.nodes.all},
+            },
             **settings,
         }
         collect.write(

@@ -100,6 +100,17 @@ def collected(host: str) -> str:
     return "node_textfile_mtime_seconds" + c("node", node=host, file="/x/oracle1_minio_host.prom")
 
 
+def commit(host: str, drive: str = "/d", pool: int = 0) -> str:
+    place = {"node": host, "drive": drive, "pool_index": str(pool), "set_index": "0"}
+    return "minio_system_drive_api_latency_micros" + c(
+        "minio-drive-latency", api="storage.RenameData", **place
+    )
+
+
+def drive_health(host: str, drive: str = "/d") -> str:
+    return "minio_system_drive_health" + c("minio-drive-latency", node=host, drive=drive)
+
+
 CASES: dict[str, Case] = {
     "MinioNodeDown": Case(
         {"up" + node(): (1, 0)},
@@ -117,6 +128,13 @@ CASES: dict[str, Case] = {
         counters={"minio_node_drive_errors_ioerror" + c("minio-node", **DRIVE): (0, 1)},
         labels=DRIVE,
         window=900,
+    ),
+    "MinioSlowerThanPeers": Case(
+        {commit("minio1"): (20_000, 21_000)},
+        steady={commit(name): 1000 for name in ("minio2", "minio3")}
+        | {drive_health(name): 1 for name in ("minio1", "minio2", "minio3")},
+        labels=DRIVE | {"pool_index": "0", "set_index": "0"},
+        window=120,
     ),
     "MinioNodeRestarting": Case(
         counters={"minio_process_start_time_seconds" + node(): (0, 60)},
@@ -681,12 +699,11 @@ def test_runbook_has_exactly_one_section_per_alert() -> None:
 def test_pace_variable_scales_all_durations_in_prometheus_alert_rules() -> None:
     whole, tenth = rendered.text(), rendered.text(minio_prometheus_pace=0.1)
     durations = re.compile(r"\b\d+s\b")
-    # Leave out the alert MinioSplitView. Its `for:` stays at least 75 s at any minio_prometheus_pace, because MinIO caches its metric for a minute.
-    whole, tenth = (
-        whole.replace("MinioSplitView\n        for: 300s", ""),
-        tenth.replace("MinioSplitView\n        for: 75s", ""),
-    )
-    assert "MinioSplitView\n        for:" not in whole + tenth
+    # Leave out two alerts. Their `for:` has a minimum at any minio_prometheus_pace, because MinIO caches their metrics for a minute.
+    for name, least in (("MinioSplitView", 75), ("MinioSlowerThanPeers", 90)):
+        whole = whole.replace(f"{name}\n        for: 300s", "")
+        tenth = tenth.replace(f"{name}\n        for: {least}s", "")
+        assert f"{name}\n        for:" not in whole + tenth
     assert [max(1, round(seconds(found) * 0.1)) for found in durations.findall(whole)] == [
         seconds(found) for found in durations.findall(tenth)
     ]
