@@ -26,6 +26,7 @@ from tests.support import ROOT
 from tests.support.collection.credentials import USER, ca_file, secret
 from tests.support.endpoint import Endpoint
 from tests.support.load import Load
+from tests.support.slowness import cgroup_of
 
 DRIVE = "/mnt/minio/drive1"
 # Seconds that a node needs after it reports ready until it serves all requests: 17 for unpatched MinIO, and 2 with our patches.
@@ -108,10 +109,17 @@ class Cluster:
         """Run a command on a host and return what it prints."""
         return run("docker", "exec", f"{self.lab}-{host}", *argv, ok=ok)
 
+    def _pid(self, host: str) -> str:
+        return run("docker", "inspect", "-f", "{{.State.Pid}}", f"{self.lab}-{host}").strip()
+
     def packets(self, host: str, *rule: str) -> None:
         """Run this machine's iptables in the host's network namespace."""
-        pid = run("docker", "inspect", "-f", "{{.State.Pid}}", f"{self.lab}-{host}").strip()
-        run("nsenter", "-t", pid, "-n", "iptables", *rule)
+        run("nsenter", "-t", self._pid(host), "-n", "iptables", *rule)
+
+    def io_cgroup(self, host: str) -> Path:
+        """Return the cgroup that limits the I/O of the host's container."""
+        group = cgroup_of(int(self._pid(host)), "blkio")
+        return group.parent if group.name == "init.scope" else group
 
     def cable(self, host: str, state: str) -> None:
         """Pull the host's network cable (`down`), or plug it in (`up`)."""

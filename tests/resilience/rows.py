@@ -25,6 +25,7 @@ from tests.releases import DEFAULT, installed
 from tests.resilience.clock import MOVED
 from tests.resilience.cluster import DRIVE, ROOT, Cluster, wait_until
 from tests.support.load import Load
+from tests.support.slowness import ONE_IN_TEN, iops_limited
 
 Act = Callable[[Cluster, Load], Iterator[None]]
 # The node on which faults are injected. It is not the first node, because the tests run mc there.
@@ -153,6 +154,12 @@ def split(cluster: Cluster, _load: Load) -> Iterator[None]:
     yield
 
 
+def lossy_link(cluster: Cluster, _load: Load) -> Iterator[None]:
+    with dropped(cluster, VICTIM, ["INPUT", "-i", "eth0", *ONE_IN_TEN]):
+        time.sleep(HELD)
+    yield
+
+
 def clock_jump(cluster: Cluster, _load: Load) -> Iterator[None]:
     with undone(lambda: cluster.on(VICTIM, "rm", "-f", MOVED)):
         cluster.on(VICTIM, "sh", "-c", f"echo 3600 > {MOVED}")
@@ -205,6 +212,13 @@ def read_only(cluster: Cluster, _load: Load) -> Iterator[None]:
     wait_until("no file is open for writing at this moment", lambda: remounted(cluster, "ro"), 60)
     time.sleep(HELD)
     cluster.on(VICTIM, "mount", "-o", "remount,rw", DRIVE)
+    yield
+
+
+def slow_drive(cluster: Cluster, _load: Load) -> Iterator[None]:
+    device = cluster.on(VICTIM, "findmnt", "-no", "MAJ:MIN", DRIVE).strip()
+    with iops_limited(cluster.io_cgroup(VICTIM), device, 5):
+        time.sleep(HELD)
     yield
 
 
@@ -425,6 +439,7 @@ ROWS = [
         gap=None,
     ),
     Row("split", "two-way partition between two nodes for 25 s", split, failed=None, gap=None),
+    Row("lossy", "a node's link loses a tenth of its packets for 25 s", lossy_link, gap=None),
     Row("clock", "a node's clock an hour ahead for 25 s", clock_jump, failed=None, clock=True),
     Row("reload", "load balancer reloaded", reload_balancer, failed=None),
     Row("balancer", "the only load balancer restarted", restart_balancer, failed=None),
@@ -433,6 +448,7 @@ ROWS = [
     ),
     Row("wipe", "a drive emptied", wipe, gap=None, known=40),
     Row("read-only", "a drive read-only for 25 s", read_only, gap=None),
+    Row("slow", "a drive limited to 5 I/Os per second for 25 s", slow_drive, gap=None),
     Row("full", "a drive full for 25 s", fill, failed=None, gap=None, retried=None),
     Row("corrupt", "bit rot, and a scrub", rot, gap=None),
     Row("interrupted", "deploy.yml killed and run again", interrupted),
