@@ -1,7 +1,7 @@
 ---
 # Stop the cluster or some nodes, for example for power or network maintenance. They stay stopped across reboots until start.yml runs.
 #   ansible-playbook playbooks/stop.yml -i inventories/prod
-#     --limit minio2                                           stop only this node, if the others keep quorum
+#     --limit minio2                                           stop only this node, if the others keep quorum, and move the VIP away
 - name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml
   vars:

@@ -7,6 +7,18 @@
     files:
       - {path: "{{ __minio_power_mark }}", state: absent}
 
+- name: start | Check that keepalived is set up
+  ansible.builtin.stat:
+    path: /etc/systemd/system/{{ __minio_power_vip_unit }}
+  register: __minio_power_vip_file
+  when: __minio_power_has_vip
+
+- name: start | Let the host take the VIP again if its holder fails
+  oracle1.minio.host:
+    units:
+      - {name: "{{ __minio_power_vip_unit }}", state: started}
+  when: __minio_power_vip_file.stat.exists | default(false)
+
 - name: start | Start MinIO
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server

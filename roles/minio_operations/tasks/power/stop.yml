@@ -12,6 +12,13 @@
   vars:
     __minio_power_silent_hours: "{{ minio_stop_hours }}"
 
+- name: power | stop | Move the VIP to another load balancer
+  ansible.builtin.include_tasks: power/vip.yml
+  when:
+    - not __minio_power_whole
+    - inventory_hostname in __minio_power_round
+    - __minio_power_has_vip
+
 # Let running requests finish first. Stopping all nodes during a write can lose both the new object and the one that it overwrites.
 - name: power | stop | Drain client traffic from the nodes
   ansible.builtin.include_role:

@@ -8,6 +8,9 @@ __minio_power_drained: "{{ hostvars[(__minio_balancers + __minio_nodes)[0]].mini
 # The nodes that need a quorum check before they stop. Empty if the whole cluster is being stopped,
 # or if MinIO is already down on the node.
 __minio_power_guarded: "{{ [] if __minio_power_whole or not hostvars[__minio_power_round[0]].__minio_power_state.running else __minio_power_round }}"
+# Whether this host may hold the VIP, and the unit of its keepalived.
+__minio_power_has_vip: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
+__minio_power_vip_unit: minio-lb-address.service
 # Alertmanager's API, as the monitoring host __minio_power_monitor reaches it.
 __minio_power_silences_url: >-
   {{ hostvars[__minio_power_monitor] | oracle1.minio.grafana_prometheus_url(minio_tls_source,
