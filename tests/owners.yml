@@ -48,6 +48,7 @@ modules:
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
   - docs/{backup,buckets,configuration,load_balancer,replication,security}.md
+  - &emergencies "{docs/emergencies.md,tests/support/emergencies.py}"
 modules-awx:
   - "{playbooks/awx.yml,execution-environment.yml,plugins/inventory/*,plugins/plugin_utils/_controller/awx.py}"
   - roles/minio_operations/{tasks/awx.yml,tasks/awx/*,defaults/main/awx.yml,vars/main/awx.yml}
@@ -59,6 +60,7 @@ alerts:
   - roles/minio_prometheus/{files/collect.py,templates/alertmanager.yml.j2,templates/rules.yml.j2}
   - plugins/plugin_utils/_monitoring/prometheus.py
   - "{tests/alerts/*,tests/support/collection/monitor.py,docs/monitoring.md}"
+  - "{plugins/module_utils/_node/response_times.py,plugins/module_utils/_operations/slow_parts.py,tests/support/slowness.py}"
 clients: [tests/clients/*, "docs/{applications,notifications}.md"]
 sso: [tests/sso/*, docs/sign_on.md, plugins/module_utils/_resources/identity.py, "tests/support/{ldap,oidc}.py"]
 
@@ -119,6 +121,7 @@ molecule-ubuntu2404:
   - molecule/shared/tests/test_86_os_updates.py
 molecule-changes:
   - molecule/changes/*
+  - *emergencies
   - playbooks/{_leave,start,stop}.yml
   - roles/minio_server/tasks/{degraded,report_pending}.yml
   - roles/minio_*/tasks/leave*.yml

@@ -70,6 +70,7 @@ def test_doc_headings_named_in_links_and_messages_exist() -> None:
         links = [
             (posixpath.normpath(f"{path}/../{to}") if to else path, part) for to, part in links
         ]
+        links += re.findall(r"(?<![\w/])(docs/[\w/]+\.md)#([a-z-]+)", text)
         found += [f"{path}: {to} has no #{part}" for to, part in links if part not in headings(to)]
         named = re.findall(r"\b(docs/[\w/]+\.md), \"([A-Z][^\"\n]+)\"", text)
         found += [

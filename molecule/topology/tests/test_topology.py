@@ -22,6 +22,7 @@ from tests.resilience import results
 from tests.resilience.cluster import Cluster
 from tests.resilience.rows import ROWS
 from tests.support import ROOT
+from tests.support.emergencies import commands
 from tests.support.load import READING, Load
 from tests.support.scenario.hosts import SCENARIO, STATE, ssh
 from tests.support.scenario.playbooks import Run, play
@@ -38,7 +39,9 @@ OLD_BUILD = "-e__minio_topology_live=false"
 # The number of slow uploads that stay open during a decommission. MinIO picks each upload's pool at
 # random. With six uploads, at least one almost always goes to the pool being decommissioned.
 LATE = 6
-DRIVE = ["-e", "minio_topology_host=minio2", "-e", "minio_topology_drive=/mnt/minio/drive1"]
+# The arguments that docs/emergencies.md prints after the inventory.
+DRIVE = commands("A drive is dead")[0][4:]
+HOST = commands("A host is dead", {"minio2": "minio3"})[0][4:]
 
 
 @contextmanager
@@ -351,7 +354,7 @@ def test_reinstalled_host_rejoins_as_a_node(cluster):
     with clients(cluster) as load:
         reinstall("minio3")
         others = [process(node) for node in ("minio1", "minio2")]
-        green(play("replace_node", "-e", "minio_topology_host=minio3", *REPLACED))
+        green(play("replace_node", *HOST, *REPLACED))
         assert [process(node) for node in ("minio1", "minio2")] == others
     redundant(load)
     kept(load, "replace-node")

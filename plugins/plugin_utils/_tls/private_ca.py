@@ -249,7 +249,8 @@ def _problems(seen: Mapping[str, Host], cluster: str, generation: int, phase: st
             f"the hosts {', '.join(names)} trust another CA than this inventory's: {other}. "
             "Continuing would replace every certificate, and the nodes would no longer trust each "
             f"other. Correct {derive.MASTER} or {derive.CLUSTER} ({cluster}); for a cluster of "
-            "collection release 0.1.0, restore ca.crt and ca.key to .pki beside the inventory"
+            "collection release 0.1.0, restore ca.crt and ca.key to .pki beside the inventory. If "
+            "the master secret is lost, see docs/emergencies.md#the-vault-is-lost"
         )
     if generation == 1 and phase != "keep" and any(0 in host.trusted for host in seen.values()):
         found.append(

@@ -239,7 +239,8 @@ def _unusable(name: str, result: Facts, installed: bool, needs: str) -> str:
         return f"{name} cannot be used: {error}. {_SUDO}"
     way = ""
     if installed and not _REFUSED.search(error):
-        way = ". If the host is down, bring it back or replace it (replace_node.yml). " + (
+        way = ". If the host is down, bring it back or replace it (replace_node.yml, "
+        way += "docs/emergencies.md#a-host-is-dead). " + (
             "Until then, site.yml, configure.yml, monitoring.yml, backup.yml and stop.yml work "
             "without it"
             if needs == "all"

@@ -1,0 +1,20 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The commands of docs/emergencies.md."""
+
+from __future__ import annotations
+
+import re
+import shlex
+
+from tests.support import ROOT
+
+
+def commands(heading: str, names: dict[str, str] | None = None) -> list[list[str]]:
+    """Return the words of each command below a heading, with `names` in place of the examples."""
+    page = (ROOT / "docs/emergencies.md").read_text().replace("\\\n", "")
+    section = page.split(f" {heading}\n", 1)[1].partition("\n## ")[0]
+    for example, name in (names or {}).items():
+        section = section.replace(example, name)
+    return [shlex.split(line) for line in re.findall(r"^ {4}(\S.*)", section, re.MULTILINE)]
