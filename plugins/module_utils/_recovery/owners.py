@@ -23,19 +23,23 @@ RECORDS = "oracle1-sources"
 
 def claim(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
     """Fail if a target of the manifest has another source. Else record this cluster."""
+    try:
+        return _claim(client, manifest, params)
+    except Unreachable:
+        if not client.is_read_only:
+            raise
+    return {"changes": []}  # The cluster is not installed yet.
+
+
+def _claim(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
     targets = {
         (rule["target"]["endpoint"], rule["target"]["bucket"]): (bucket["name"], rule["target"])
         for bucket in present(manifest.get("buckets"))
         for rule in present(bucket.get("replication"))
         if rule["target"].get("access_key") and rule["target"].get("secret_key")
     }
-    try:
-        own = {"deployment_id": deployment(client), "endpoints": list(client.connection.endpoint)}
-    except Unreachable:
-        if not client.is_read_only:
-            raise
-        return {"changes": []}  # The cluster is not installed yet.
-    hurried, unchecked, due, warnings = client.like(timeout=10, retries=1), set(), [], []
+    hurried, unchecked, due, warnings = client.like(timeout=5, retries=0), set(), [], []
+    own: dict[str, Any] = {}
     for (url, there), (name, target) in targets.items():
         if url in unchecked:
             continue
@@ -48,6 +52,10 @@ def claim(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict
             if not has_none and Bucket(client, name).setting("replication") is None:
                 warnings.append(f"{url} may have another source, which was not checked: {problem}")
             continue
+        own = own or {
+            "deployment_id": deployment(client),
+            "endpoints": [*client.connection.endpoint],
+        }
         record = {**own, "bucket": name}
         if recorded and not _is_same(recorded, record) and params["keep"] != "primary":
             raise NotPossible(
