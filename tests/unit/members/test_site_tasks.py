@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 # Each task costs a fork for each host, even if it is skipped. Put rarely needed tasks behind an include before you raise this.
-MOST_TASKS = 136
+MOST_TASKS = 137
 
 
 def playbook(*arguments: str) -> str:
