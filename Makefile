@@ -36,7 +36,7 @@ lint sanity unit meta: venv  ## Run a single suite
 	@$(RUN) python -m tests.run $@
 
 integration: tools
-	@$(RUN) python -m tests.run binaries regression modules modules-awx modules-maintenance
+	@$(RUN) python -m tests.run binaries regression modules modules-awx modules-growth modules-maintenance
 
 clients sso upstream arm64: tools
 	@$(RUN) python -m tests.run binaries $@

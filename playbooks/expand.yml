@@ -82,3 +82,6 @@
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml
+
+- name: Show the capacity and the next step
+  ansible.builtin.import_playbook: _capacity.yml

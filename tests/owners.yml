@@ -53,6 +53,9 @@ modules-awx:
   - "{playbooks/awx.yml,execution-environment.yml,plugins/inventory/*,plugins/plugin_utils/_controller/awx.py}"
   - roles/minio_operations/{tasks/awx.yml,tasks/awx/*,defaults/main/awx.yml,vars/main/awx.yml}
   - "{tests/modules/test_awx.py,tests/support/collection/awx.py,docs/awx.md}"
+modules-growth:
+  - plugins/module_utils/_operations/{losses,pool}.py
+  - "{tests/modules/test_growth.py,tests/modules/growth/*}"
 modules-maintenance:
   - plugins/module_utils/{_api/heals,_operations/heal}.py
   - "{tests/modules/test_maintenance_cost.py,tests/support/collection/maintenance.py,benchmarks/maintenance_cost.py}"
@@ -100,7 +103,7 @@ molecule-topology:
   - roles/minio_{lb/tasks/acme.yml,lb/templates/acme.*.j2,prometheus/tasks/export.yml}
 molecule-topology-short:
   - *topology
-  - playbooks/{decommission,expand,remove_pool,replace_drive,replace_node}.yml
+  - playbooks/{_capacity,decommission,expand,remove_pool,replace_drive,replace_node}.yml
   - plugins/plugin_utils/_topology/*
   - roles/minio_operations/tasks/{decommission.yml,remove_pool.yml,replace_*.yml,drives/*,pools/*}
   - roles/minio_operations/{defaults,vars}/main/{drives,pools}.yml

@@ -46,6 +46,7 @@ INSTALL = "molecule destroy && molecule converge && molecule idempotence; status
 # The long files of tests/modules that are suites of their own.
 APART = {
     "modules-awx": "tests/modules/test_awx.py",
+    "modules-growth": "tests/modules/test_growth.py",
     "modules-maintenance": "tests/modules/test_maintenance_cost.py",
 }
 

@@ -71,7 +71,7 @@ FILTERS = {
     "pool_change": "plugin_utils._topology.pools.change",
     "pool_left": "plugin_utils._topology.pool_content.left",
     "pool_moving": "plugin_utils._topology.pool_content.moving",
-    "pool_room": "plugin_utils._topology.pools.room",
+    "pool_room": "plugin_utils._topology.capacity.pool_room",
     "pool_switch": "plugin_utils._server.restart_plan.pool_switch",
     "preflight": "plugin_utils._preflight.hosts.check",
     "preflight_addresses": "plugin_utils._preflight.addresses.check_facts",

@@ -25,8 +25,8 @@ options:
     description:
       - V(start) starts a heal. V(status) returns the background healing status.
       - V(drives) waits until MinIO has brought O(drives) online and rebuilt their data, which it
-        does automatically for replaced drives. This action starts nothing, and fails if an object
-        could not be rebuilt.
+        does automatically for replaced drives. If objects have failed, it heals all objects once
+        more, and fails with the names of those that still cannot be rebuilt.
     type: str
     choices: [start, status, drives]
     default: start

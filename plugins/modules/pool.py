@@ -20,16 +20,18 @@ options:
     description:
       - V(list) returns the pools and changes nothing.
       - V(decommission) moves all objects off O(pool). Changes nothing if the decommission is
-        running or complete. Clients must not write during it. M(oracle1.minio.pool_content_info)
-        lists the objects that MinIO would damage.
+        running or complete. On other builds than the default, clients must not write during it,
+        and M(oracle1.minio.pool_content_info) lists the objects that MinIO would damage.
       - V(cancel_decommission) stops a decommission. Moved objects are not moved back, and the pool
-        accepts no new objects, even after a restart. The only way out of that state is another
-        V(decommission).
+        accepts no new objects, even after a restart.
+      - V(recommission) also stops a decommission, and the pool accepts new objects again. It needs
+        the default build, and fails if the decommission is complete. Added in 1.5.0.
       - V(rebalance) moves objects off pools that are fuller than the cluster average. Changes
         nothing if all pools are within 5 % of the average, which is MinIO's own threshold.
+        Fails unless all pools are in the state V(serving).
       - V(stop_rebalance) stops a rebalance.
     type: str
-    choices: [list, decommission, cancel_decommission, rebalance, stop_rebalance]
+    choices: [list, decommission, cancel_decommission, recommission, rebalance, stop_rebalance]
     default: list
   pool:
     description: The pool's index, or its argument on the servers' command line.

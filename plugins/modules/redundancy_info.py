@@ -98,6 +98,7 @@ damage:
   description:
     - Findings that need an operator. C(lost_settings) and C(unreadable_accounts) have files, and
       C(failures) has objects with their drives. Each is null if the server does not report it.
+    - C(lost_versions) has, for each new drive, the versions that its heal could not rebuild.
     - C(stray) has directories that belong to no bucket. C(set_aside) counts set-aside versions.
     - Empty without O(drives), or if the node is down.
   returned: success

@@ -216,7 +216,7 @@ def main() -> None:
             wanted, info, params["probes"], params["parity"], params["drained"]
         )
         if params["redundancy"]:
-            checks.append(check_redundancy(params["redundancy"]))
+            checks.append(check_redundancy(params["redundancy"], info))
         checks.append(check_speed(info, params["probes"]))
         checks += remotes.checks(client, info)
         checks.append(round_trip(client, params["bucket"]))

@@ -297,6 +297,7 @@ decommission minio_operations:
   - [minio_topology_pool, 2, pool.pool, 1, two_pools]
   - [minio_topology_fill_limit, 50, failure, "60 % full, more than 50 %", two_pools]
   - [minio_topology_stop, true, pool.action, cancel_decommission, two_pools]
+  - [minio_topology_recommission, true, pool.action, recommission, two_pools]
   - [minio_topology_writes_stopped, true, failure, not Nothing was changed, two_pools]
   - [minio_topology_set_aside, true, failure, not would revert, two_pools writes_stopped older_copy]
 

@@ -56,11 +56,12 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
         answer = patient.admin("GET", command, account)
         return answer.json() if answer.status == 200 else {}
 
-    settings = told("lost-settings")
+    settings, repairs = told("lost-settings"), told("repair-failures")
     return {
         "lost_settings": settings.get("lost"),
         "unreadable_accounts": settings.get("unreadable"),
-        "failures": told("repair-failures").get("failures"),
+        "failures": repairs.get("failures"),
+        "lost_versions": repairs.get("lost"),
         "stray": stray_directories(node, account, drives),
         "set_aside": int(live.headers.get(SET_ASIDE, 0)),
     }

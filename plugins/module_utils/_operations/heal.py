@@ -20,6 +20,7 @@ from .._api.heals import GONE, NOT_IN_PREFIX, SYSTEM, Heal, end, failure, is_bro
 from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
 from .._engine.references import demand
+from .losses import WAYS_BACK
 
 SPEC: dict[str, dict[str, Any]] = {
     "action": {"type": "str", "choices": ["start", "status", "drives"], "default": "start"},
@@ -51,6 +52,7 @@ MOST_RETRIED = 1000
 PAUSE = 5.0
 # Seconds between writes of the file state_path, and the age at which it is ignored.
 SAVE_INTERVAL, STATE_LIFE = 5.0, 86400
+EVERYTHING = {"recursive": True, "dry_run": False, "state_path": None}
 NOTHING = {"scanned": 0, "healed": 0, "failed": 0, "removed": 0, "bytes_healed": 0}
 
 
@@ -467,13 +469,14 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
             Lines(params["progress_path"]).tell,
             _rebuilt if params["stall_timeout"] else None,
         )
-        failed = [f"{drive['name']}: {drive['failed']}" for drive in seen if drive["failed"]]
-        if failed:
-            raise Problem(
-                f"objects that could not be rebuilt: {', '.join(failed)}; heal them with action: "
-                "start, and check the servers' logs for the cause",
-                attempt="heal the drives",
-            )
+        if any(drive["failed"] for drive in seen):
+            # The drive's count names no object, and stays when they have been repaired or deleted.
+            left = Walk(client, "", {**params, **EVERYTHING}).run().failed
+            if left:
+                raise Problem(
+                    f"objects that could not be rebuilt: {'; '.join(_problems(left))}. {WAYS_BACK}",
+                    attempt="heal the drives",
+                )
         return False, value(seen)
 
     return Step(False, value(there), act if params["wait"] else None)

@@ -15,7 +15,8 @@ from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
 
 NO_REBALANCE = {"state": "none", "id": "", "objects": 0, "versions": 0, "bytes": 0}
-ACTIONS = ("list", "decommission", "cancel_decommission", "rebalance", "stop_rebalance")
+OF_ONE_POOL = ("decommission", "cancel_decommission", "recommission")
+ACTIONS = ("list", *OF_ONE_POOL, "rebalance", "stop_rebalance")
 SPEC: dict[str, dict[str, Any]] = {
     "action": {"type": "str", "choices": list(ACTIONS), "default": "list"},
     "pool": {"type": "str"},
@@ -25,9 +26,9 @@ SPEC: dict[str, dict[str, Any]] = {
     "stall_timeout": {"type": "int", "default": 0},
     "progress_path": {"type": "path"},
 }
-RULES: dict[str, Any] = {
-    "required_if": [("action", name, ["pool"]) for name in ("decommission", "cancel_decommission")]
-}
+RULES: dict[str, Any] = {"required_if": [("action", name, ["pool"]) for name in OF_ONE_POOL]}
+# The states of a pool that still holds objects, but takes none.
+STOPPED = ("canceled", "failed")
 # MinIO rebalances a pool only if it is over 5 percentage points fuller than the whole cluster.
 TOLERANCE = 0.05
 
@@ -37,11 +38,11 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     action = params["action"]
     if action == "list":
         return Step(False, there)
-    if action in ("decommission", "cancel_decommission"):
+    if action in OF_ONE_POOL:
         pool = _find(there["pools"], params["pool"])
         if action == "decommission":
             return _decommission(client, there, pool, params)
-        return _cancel(client, there, pool)
+        return _cancel(client, there, pool, "serving" if action == "recommission" else "canceled")
     return _rebalance(client, there, params) if action == "rebalance" else _stop(client, there)
 
 
@@ -110,6 +111,34 @@ def _subject(pool: Mapping[str, Any]) -> str:
     return f"pool {pool['index']} ({pool['name']})"
 
 
+def recommission(pool: Mapping[str, Any]) -> str:
+    """Return the advice for a pool whose decommission was stopped."""
+    number = pool["index"] + 1
+    return (
+        f"put pool {number} back into service with decommission.yml -e "
+        f"minio_topology_pool={number} -e minio_topology_recommission=true"
+    )
+
+
+def _way_out(ended: Mapping[str, Any], every: Sequence[Mapping[str, Any]]) -> str:
+    """Say what to do about a decommission that did not complete."""
+    free = sum(pool["free"] for pool in every if pool["state"] == "serving")
+    if ended["state"] != "failed":
+        return f"Run decommission.yml again, or {recommission(ended)}"
+    if free < ended["total"] - ended["free"]:
+        return f"The other pools lack room. Add a pool with expand.yml, or {recommission(ended)}"
+    return (
+        "On the pool's first node, `journalctl -u minio | grep 'cannot move'` names the objects. "
+        "Repair them with heal.yml -e minio_heal_scan=deep, and run the decommission again"
+    )
+
+
+def _end_broken_rebalance(client: Client, there: Mapping[str, Any]) -> None:
+    """MinIO starts no other move until a failed rebalance has been stopped."""
+    if there["rebalance"]["state"] == "failed":
+        client.admin("POST", "rebalance/stop", attempt="stop the failed rebalance")
+
+
 def _decommission(
     client: Client, there: dict[str, Any], pool: dict[str, Any], params: Mapping[str, Any]
 ) -> Step:
@@ -127,12 +156,18 @@ def _decommission(
             attempt=attempt,
         )
     if begin and any(other["state"] == "active" for other in others):
-        raise NotPossible("another pool is being decommissioned", subject=subject, attempt=attempt)
+        raise NotPossible(_busy(others), subject=subject, attempt=attempt)
     if begin and there["rebalance"]["state"] == "active":
-        raise NotPossible("a rebalance is running", subject=subject, attempt=attempt)
+        raise NotPossible(
+            "a rebalance is running; wait until it has finished, or stop it with rebalance.yml -e "
+            "minio_topology_stop=true",
+            subject=subject,
+            attempt=attempt,
+        )
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         if begin:
+            _end_broken_rebalance(client, there)
             # Identify the pool by name, because MinIO ignores the parameter for the pool's index.
             client.admin(
                 "POST", "pools/decommission", {"pool": name}, repeatable=False, attempt=attempt
@@ -149,13 +184,29 @@ def _decommission(
             )
             if ended["state"] != "complete":
                 raise Problem(
-                    f"the decommission ended as {ended['state']}: {_progress(ended)}",
+                    f"the decommission ended as {ended['state']}: {_progress(ended)}. "
+                    + _way_out(ended, pools(client)),
                     subject=subject,
                     attempt=attempt,
                 )
         return begin, look(client)
 
     return Step(begin, there, act)
+
+
+def _busy(every: Sequence[Mapping[str, Any]]) -> str:
+    """Describe the first pool that takes no objects, and how to end that."""
+    pool = min(
+        (pool for pool in every if pool["state"] != "serving"),
+        key=lambda pool: pool["state"] != "active",
+    )
+    number = pool["index"] + 1
+    if pool["state"] == "complete":
+        return f"pool {number} is decommissioned; remove it with remove_pool.yml first"
+    return (
+        f"pool {number} is being decommissioned ({pool['state']}); finish that with "
+        f"decommission.yml -e minio_topology_pool={number}, or {recommission(pool)}"
+    )
 
 
 def _progress(pool: Mapping[str, Any]) -> str:
@@ -191,29 +242,33 @@ def _rebalanced(seen: Mapping[str, Any]) -> tuple[str, int, int]:
     return f"rebalance: {seen['versions']} versions moved", seen["bytes"], 0
 
 
-def _cancel(client: Client, there: dict[str, Any], pool: dict[str, Any]) -> Step:
-    subject, attempt, name = _subject(pool), "cancel its decommission", pool["name"]
-    if pool["state"] in ("serving", "canceled"):
+def _cancel(client: Client, there: dict[str, Any], pool: dict[str, Any], goal: str) -> Step:
+    """Stop a decommission. `goal` is the pool's state afterwards: canceled or serving."""
+    subject, name = _subject(pool), pool["name"]
+    attempt = "cancel its decommission" if goal == "canceled" else "put it back into service"
+    if pool["state"] in ("serving", goal):
         return Step(False, there)
     if pool["state"] == "complete":
         raise NotPossible(
-            "the decommission is already complete; remove the pool from the servers' command line",
+            "the decommission is already complete; remove the pool with remove_pool.yml. You can "
+            "then add its drives again",
             subject=subject,
             attempt=attempt,
         )
+    query = {"pool": name, **({"recommission": "true"} if goal == "serving" else {})}
 
     def act() -> tuple[bool, Mapping[str, Any]]:
-        # Repeat the cancel request until the pool's state is "canceled". While MinIO stops the
-        # decommission, it can overwrite that state with "failed", and it would resume a failed
-        # decommission after the next restart.
+        # While unpatched MinIO stops the decommission, it can overwrite the state "canceled" with
+        # "failed", and it would resume a failed decommission after the next restart.
         for _attempt in range(10):
-            client.admin("POST", "pools/cancel", {"pool": name}, repeatable=False, attempt=attempt)
+            client.admin("POST", "pools/cancel", query, repeatable=False, attempt=attempt)
             time.sleep(0.5)
-            if _find(pools(client), name)["state"] == "canceled":
+            if (state := _find(pools(client), name)["state"]) == goal:
                 return True, look(client)
         raise NotKept(
-            "the server accepted the request, but does not report the pool's decommission as "
-            "canceled",
+            f"the server accepted the request, but reports the pool as {state}"
+            + "; only the default build can do this, so run upgrade.yml first"
+            * (goal == "serving"),
             subject=subject,
             attempt=attempt,
         )
@@ -234,10 +289,10 @@ def rebalance(client: Client) -> dict[str, Any]:
     moving = [pool for pool in status.get("pools") or [] if pool["status"] != "None"]
     states = {pool["status"] for pool in moving}
     stopped = (status.get("stoppedAt") or NEVER) != NEVER
-    if "Failed" in states:
-        state = "failed"
-    elif stopped:
+    if stopped:
         state = "stopped"
+    elif states & {"Failed", "Stopped"}:
+        state = "failed"
     else:
         state = "active" if "Started" in states else "complete"
     totals = {
@@ -264,9 +319,12 @@ def _is_uneven(client: Client) -> bool:
 def _rebalance(client: Client, there: dict[str, Any], params: Mapping[str, Any]) -> Step:
     running = there["rebalance"]["state"] == "active"
     if len(there["pools"]) < 2:
-        raise NotPossible("there is only one pool", attempt="rebalance")
-    if any(pool["state"] == "active" for pool in there["pools"]):
-        raise NotPossible("a pool is being decommissioned", attempt="rebalance")
+        raise NotPossible(
+            "there is only one pool; add another with expand.yml", attempt="rebalance"
+        )
+    # MinIO counts the free space of a pool that takes no objects, and suspends the fuller ones.
+    if not running and any(pool["state"] != "serving" for pool in there["pools"]):
+        raise NotPossible(_busy(there["pools"]), attempt="rebalance")
     begin = not running and _is_uneven(client)
     there = {**there, "uneven": begin}
     if not begin and not (running and params["wait"]):
@@ -274,6 +332,7 @@ def _rebalance(client: Client, there: dict[str, Any], params: Mapping[str, Any])
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         if begin:
+            _end_broken_rebalance(client, there)
             client.admin("POST", "rebalance/start", repeatable=False, attempt="start the rebalance")
         if params["wait"]:
             ended = until(
@@ -286,7 +345,10 @@ def _rebalance(client: Client, there: dict[str, Any], params: Mapping[str, Any])
                 _rebalanced if params["stall_timeout"] else None,
             )
             if ended["state"] != "complete":
-                raise Problem(f"the rebalance ended as {ended['state']}", attempt="rebalance")
+                raise Problem(
+                    f"the rebalance ended as {ended['state']}; start it again to continue",
+                    attempt="rebalance",
+                )
         return begin, {**look(client), "uneven": begin}
 
     return Step(begin, there, act)

@@ -13,9 +13,8 @@ import contextlib
 import io
 import os
 import re
-import shlex
 import time
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
@@ -25,7 +24,7 @@ from .._api.errors import Rejected
 from .._api.transport import pools
 from .._resources.iam import reaching_further
 from .._resources.strict import CLOSED, read_more_strictly
-from . import protection, slow_parts
+from . import losses, protection, slow_parts
 from .cluster_info import erasure_sets
 
 try:
@@ -33,6 +32,13 @@ try:
     import urllib3
 except ImportError:
     pass  # A missing library is reported to the user by the API client.
+
+# The share of free space below which a drive's failed repairs are put down to that.
+FULL_BELOW = 0.02
+FULL = (
+    "the cluster is full (XMinioStorageFull); delete objects, or add a pool with expand.yml: see "
+    "docs/emergencies.md#the-cluster-is-full"
+)
 
 
 @dataclass(frozen=True)
@@ -122,30 +128,30 @@ def first(names: list[str], most: int = 10) -> str:
     return ", ".join(names[:most]) + (f" and {len(names) - most} more" if names[most:] else "")
 
 
-def _failure(item: Mapping[str, Any]) -> str:
+def _failure(item: Mapping[str, Any], full: Collection[str]) -> str:
     name, drives = f"{item['bucket']}/{item['object']}", " and ".join(item["drives"])
     if item["lost"] and item["bucket"] == ".minio.sys":
         return f"{name} (too few drives have it: see the check 'settings')"
     if item["lost"] and not item["reason"].startswith("upload"):
         version = re.search(r"version ([0-9a-f-]{36}|null)", item["reason"])
-        option = f"--version-id {version[1]} " if version else ""
-        return (
-            f"{name} (too few drives have it: bring it back from its replica with retrieve.yml, "
-            "or delete it on a node "
-            f"with `sudo /usr/local/bin/mc rm {option}{shlex.quote(f'oracle1/{name}')}`)"
-        )
+        return losses.unreadable(name, version[1] if version else "")
     if item["lost"] or not drives:
         return f"{name} ({item['reason']})"
+    if any(drive in full for drive in item["drives"]):
+        return (
+            f"{name} on {drives} (the drive is full: delete objects, or move some to a pool with "
+            "room with rebalance.yml; the server retries by itself)"
+        )
     return (
-        f"{name} on {drives} ({item['reason']}: correct the file's owner, free space, or run "
+        f"{name} on {drives} ({item['reason']}: correct the file's owner, or run "
         "replace_drive.yml; the server retries by itself)"
     )
 
 
-def _failures(items: list[Mapping[str, Any]] | None) -> str:
+def _failures(items: list[Mapping[str, Any]] | None, full: Collection[str]) -> str:
     if not items:
         return ", run heal.yml to list them"
-    return ": " + first([_failure(item) for item in items])
+    return ": " + first([_failure(item, full) for item in items])
 
 
 def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str, Any]]:
@@ -184,18 +190,28 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
     ]
 
 
-def check_redundancy(nodes: Mapping[str, Mapping[str, Any] | None]) -> dict[str, Any]:
+def check_redundancy(
+    nodes: Mapping[str, Mapping[str, Any] | None], info: Mapping[str, Any] | None = None
+) -> dict[str, Any]:
     """Check that no node has pending repairs. `nodes` has the redundancy_info result by host."""
+    full = [
+        drive["endpoint"]
+        for server in (info or {}).get("servers") or []
+        for drive in server.get("drives") or []
+        if drive.get("availspace", 0) < FULL_BELOW * drive.get("totalspace", 0)
+    ]
     known = {
         host: seen["redundancy"] for host, seen in nodes.items() if seen and "redundancy" in seen
     }
     problems = [f"{host}: {seen['text']}" for host, seen in known.items() if seen["pending"]]
     problems += [
         f"{host}: {seen['failed']} objects cannot be repaired"
-        + _failures(_damage(nodes)[host].get("failures"))
+        + _failures(_damage(nodes)[host].get("failures"), full)
         for host, seen in known.items()
         if seen["failed"]
     ]
+    for host, damage in _damage(nodes).items():
+        problems += losses.not_rebuilt(host, damage.get("lost_versions"))
     untracked = [host for host in nodes if known.get(host, {}).get("source", "none") == "none"]
     return check(
         "redundancy",
@@ -330,10 +346,9 @@ def round_trip(client: Client, bucket: str, size: int = 6 * 2**20) -> dict[str, 
         try:
             found = _round_trip(_minio(connection, endpoint, client.region), bucket, size)
         except (minio.error.MinioException, urllib3.exceptions.HTTPError) as error:
-            found = [f"{type(error).__name__}: {error}"]
+            full = getattr(error, "code", "") == "XMinioStorageFull"
+            found = [FULL if full else f"{type(error).__name__}: {error}"]
         problems += [f"{endpoint}: {problem}" for problem in found]
-    if any("XMinioStorageFull" in problem for problem in problems):
-        problems.append("see docs/emergencies.md#the-cluster-is-full")
     through = " and ".join(connection.endpoint)
     return check(
         "S3 round trip",

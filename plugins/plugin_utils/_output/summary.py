@@ -13,6 +13,8 @@ from typing import Any
 # Prefix of task messages about work that is left for a later run, such as updating a host that is
 # down. The summary at the end of the run repeats these messages.
 PENDING = "Pending: "
+# It also repeats the capacity and the next step after a change of drives or pools.
+REPEATED = (PENDING, "Capacity: ", "Next: ")
 MOST = 6
 # Modules whose changes the run's summary leaves out, because they are steps towards another change.
 PASSING = ("oracle1.minio.lb_drain", "community.crypto.x509_certificate_pipe")
@@ -41,7 +43,7 @@ class Summary:
         self.pending += [
             line
             for line in (said if isinstance(said, list) else [said])
-            if isinstance(line, str) and line.startswith(PENDING) and line not in self.pending
+            if isinstance(line, str) and line.startswith(REPEATED) and line not in self.pending
         ]
         # A loop's items arrive one by one, and then once more as `results`.
         if not result.get("changed") or ("results" in result and "counts" not in result):

@@ -266,8 +266,9 @@ def _by_sides(
     changed = [node for node in old if node not in due]
     needed = (len(nodes) - 1) // 2
     alike = len(nodes) - len(due)
-    waiting = [] if _have_quorum(old_pools, changed) else list(changed)
-    switched = len(changed) > 0 and len(changed) >= len(old) // 2 and alike > needed and not waiting
+    # After an interrupted run, the nodes that have restarted may still wait for their peers.
+    waiting = [] if alike > needed and _have_quorum(old_pools, changed) else list(changed)
+    switched = len(changed) > 0 and len(changed) >= len(old) // 2 and not waiting
     told = False
     # The nodes of a new pool cannot serve requests until the existing nodes know that pool. So wait
     # only until they have joined the cluster.
@@ -333,7 +334,7 @@ def pool_switch(
 def _stopped(nodes: Sequence[str]) -> list[str]:
     """The error message that a pool cannot be added or removed while the given nodes are down."""
     text = f"{', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not run"
-    return [f"{text}; bring the servers up before you add or remove a pool"] if nodes else []
+    return [f"{text}; run start.yml before you add or remove a pool"] if nodes else []
 
 
 def _interleaved(nodes: Sequence[str], pools: Sequence[Mapping[str, Any]]) -> list[str]:

@@ -10,6 +10,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.losses import WAYS_BACK
+
 Result = Mapping[str, Any]
 HostVars = Mapping[str, Mapping[str, Any]]
 
@@ -63,7 +65,7 @@ def heal_report(
 ) -> dict[str, Any]:
     """Build the final report of heal.yml from its task results.
 
-    Returns `buckets`, `bucket_settings`, `problems` and `not_checked`.
+    Returns `buckets`, `bucket_settings`, `problems`, `advice` and `not_checked`.
     `results`: of the module heal, one for each of `buckets`, or one for the whole cluster.
     `unpatched`: the nodes that ran heal_unpatched.yml. The first one repaired the bucket settings.
     """
@@ -74,6 +76,7 @@ def heal_report(
         "buckets": heals if buckets else heals[0]["buckets"],
         "bucket_settings": settings.get("repaired", []),
         "problems": [*problems, *settings.get("problems", [])],
+        "advice": WAYS_BACK if problems else "",
         "not_checked": (
             {"reason": UNPATCHED, "hidden_objects": _hidden_objects(unpatched, hostvars)}
             if unpatched

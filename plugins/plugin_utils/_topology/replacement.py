@@ -35,7 +35,7 @@ def plan_replacement(
     sets = margins(plan, info, [name])
     problems += [
         f"{name}: {item['text']}; this drive's data cannot be rebuilt until the other drives are "
-        "back online"
+        "back online; start a stopped node with start.yml"
         for item in sets
         if item["online_without"] < item["read_quorum"]
     ]

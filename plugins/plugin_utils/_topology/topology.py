@@ -149,7 +149,8 @@ def plan(
     Returns:
     - `volumes`, one argument per pool; `style`, `ellipsis` or `file`; `config_pools` for that file
     - `nodes`, `drives` and `sets`, their numbers; `usable`, the share of the raw capacity
-    - `parity`, and of the first pool `set_size`, `data`, `read_quorum` and `write_quorum`
+    - `parity`, and `default_parity`: whether no argument sets it
+    - of the first pool `set_size`, `data`, `read_quorum` and `write_quorum`
     - `survives_nodes` and `survives_drives` (per set): how many failures keep write quorum; with
       the suffix `_read`, read quorum
     - `pools`, the same for each pool, with `layout`: the hosts and drives of each set
@@ -185,7 +186,7 @@ def plan(
     _check_parity(parsed, ec, advice, problems)
     if problems:
         return result
-    result.update(_numbers(parsed, ec))
+    result.update(_numbers(parsed, ec), default_parity=wanted is None)
     result.update(_arguments(parsed, scheme, port, override))
     _check_losses(parsed, ec, advice, allow_node_loss, problems, warnings)
     _advise(parsed, ec, warnings)
@@ -576,6 +577,7 @@ def _empty(
         "set_size": 0,
         "data": 0,
         "parity": 0,
+        "default_parity": False,
         "read_quorum": 0,
         "write_quorum": 0,
         "usable": 0.0,

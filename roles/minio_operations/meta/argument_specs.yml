@@ -154,9 +154,14 @@ argument_specs:
         type: float
         default: 85
       minio_topology_stop:
-        description: Cancel a running decommission or rebalance instead of starting one.
+        description: Cancel a running decommission or rebalance instead of starting one. expand.yml and remove_pool.yml then go on.
         type: bool
         default: false
+      minio_topology_recommission:
+        description: Cancel the pool's decommission, and let the pool accept new objects again. Moved objects stay where they are.
+        type: bool
+        default: false
+        version_added: 1.5.0
       minio_topology_writes_stopped:
         description:
           - Confirms that no client writes objects or changes buckets and accounts. A decommission then gives up the pool's open uploads.
@@ -352,6 +357,10 @@ argument_specs:
 
   pools/state:
     short_description: Internal. Read the cluster's drives, pools and buckets
+    description: For the roles and playbooks of this collection.
+
+  pools/summary:
+    short_description: Internal. Show the capacity of the pools, and the next step
     description: For the roles and playbooks of this collection.
 
   pools/check_emptied:

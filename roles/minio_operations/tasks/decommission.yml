@@ -4,28 +4,28 @@
 
 - name: decommission | Check that the other pools have enough free space
   ansible.builtin.assert:
-    that: minio_topology_stop | bool or __minio_topology_room.problems | length == 0
+    that: __minio_topology_room.problems | length == 0 or (__minio_topology_stopping and __minio_topology_room.state != '')
     quiet: true
     success_msg: "{{ __minio_topology_room.note }}"
     fail_msg: "{{ (['Nothing was changed.'] + __minio_topology_room.problems) | join('\n- ') }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
-- name: decommission | Show how much data will move
+- name: decommission | Show the pool's hosts and drives, and how much data will move
   ansible.builtin.debug:
     msg: "{{ __minio_topology_room.note }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
 
 - name: decommission | Read the running release of each node
   ansible.builtin.include_tasks: pools/read_release.yml
-  when: not minio_topology_stop | bool
+  when: not __minio_topology_stopping
 
 - name: decommission | Find lifecycle rules with which MinIO would lose versions
   ansible.builtin.include_tasks: pools/refuse_expiry.yml
-  when: not minio_topology_stop | bool
+  when: not __minio_topology_stopping
 
 - name: decommission | Require that clients have stopped writing
   ansible.builtin.include_tasks: pools/refuse_writes.yml
-  when: not minio_topology_stop | bool
+  when: not __minio_topology_stopping
 
 - name: decommission | Find objects that MinIO would damage
   ansible.builtin.include_tasks: pools/refuse_damage.yml
@@ -33,7 +33,7 @@
   # running, or if clients have not stopped writing (which check mode allows).
   when:
     - minio_topology_writes_stopped | bool
-    - not minio_topology_stop | bool
+    - not __minio_topology_stopping
     - not __minio_topology_live | bool
     - __minio_topology_room.state != 'active'
 
@@ -45,7 +45,7 @@
 - name: decommission | Move objects that were written during the decommission
   ansible.builtin.include_tasks: pools/move_rest.yml
   when:
-    - not minio_topology_stop | bool
+    - not __minio_topology_stopping
     - not ansible_check_mode
     - __minio_topology_remains.left
 
@@ -58,13 +58,4 @@
       without it. Run decommission.yml again when they have finished. MinIO removes abandoned uploads after about a day.
       To give them up now, add -e minio_topology_writes_stopped=true
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
-  when: not (minio_topology_stop | bool or minio_topology_writes_stopped | bool or ansible_check_mode)
-
-- name: decommission | Show the next steps
-  ansible.builtin.debug:
-    msg: >-
-      {{ 'Pool ' ~ minio_topology_pool ~ ' accepts no new objects. Run decommission.yml again to finish emptying it.' if minio_topology_stop | bool
-      else 'Pool ' ~ minio_topology_pool ~ ' is empty. Remove it from minio_server_pools, move hosts without another pool
-      from the group minio_server to the group minio_decommissioned, and run remove_pool.yml soon. Its nodes must stay online until then.' }}
-  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
-  when: not ansible_check_mode
+  when: not (__minio_topology_stopping or minio_topology_writes_stopped | bool or ansible_check_mode)

@@ -78,5 +78,5 @@
     - name: heal | Check that everything was repaired
       ansible.builtin.assert:
         that: __minio_heal_found.problems | length == 0
-        fail_msg: "{{ __minio_heal_found.problems | join('; ') }}"
+        fail_msg: "{{ __minio_heal_found.problems | join('; ') }}. {{ __minio_heal_found.advice }}"
         quiet: true

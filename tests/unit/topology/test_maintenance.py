@@ -42,6 +42,7 @@ def test_heal_report_lists_the_healed_buckets_whether_all_or_some_were_requested
         "buckets": ["a", "b"],
         "bucket_settings": [],
         "problems": [],
+        "advice": "",
         "not_checked": {},
     }
     assert maintenance.heal_report([{"heal": heal}], ["a"], [], {})["buckets"] == [heal]

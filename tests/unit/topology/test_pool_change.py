@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import pools
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import capacity, pools
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.topology import plan
 
 DRIVE = "/mnt/minio/drive1"
@@ -34,6 +34,7 @@ def cluster(
         "drives": [
             {
                 "endpoint": f"https://{host}:9000{DRIVE}",
+                "server": f"{host}:9000",
                 "state": "offline" if host in broken else "ok",
                 "healing": False,
                 "pool": index,
@@ -92,7 +93,7 @@ CHANGES = [
         "append",
         SECOND,
         [],
-        "being decommissioned (active)",
+        "being decommissioned; wait until it has finished, or stop it by adding -e minio_topology_stop=true",
     ),
     (
         "append during a rebalance",
@@ -110,7 +111,7 @@ CHANGES = [
         "append",
         SECOND,
         [],
-        "bring the drives back",
+        "Start a stopped node with start.yml",
     ),
     (
         "a pool is missing",
@@ -194,7 +195,7 @@ def test_adding_or_removing_pools_is_rejected_only_if_it_is_unsafe(
         (
             3,
             85,
-            "minio_topology_pool is 3, but there is no such pool; the cluster has the pools 1 (serving), 2 (serving)",
+            "minio_topology_pool is 3, but there is no such pool; the cluster has pool 1 (/mnt/minio/drive1 on minio1, minio2, minio3), serving; pool 2",
         ),
     ],
 )
@@ -212,3 +213,61 @@ def test_last_active_pool_cannot_be_decommissioned():
         "no other pool accepts objects"
         in pools.room(cluster(FIRST, SECOND, states={0: "complete"}), 2, 85)["problems"][0]
     )
+
+
+@pytest.mark.parametrize(("state", "stop"), [("failed", False), ("active", True)])
+def test_move_is_stopped_before_the_nodes_get_another_pool(state, stop):
+    info = cluster(FIRST, SECOND, states={0: state})
+    found = pools.change(planned(FIRST, SECOND, THIRD), info, "append", stop)
+    assert found["problems"] == []
+    assert found["first"] == [{"action": "cancel_decommission", "pool": "0"}]
+
+
+def test_default_parity_does_not_change_with_the_first_pool():
+    info = cluster(FIRST, [*SECOND, "minio7"], states={0: "complete"})
+    info["backend"] = {"standard_parity": 1}
+    listed = [{"hosts": [*SECOND, "minio7"], "drives": [DRIVE]}]
+    (problem,) = pools.change(plan(listed), info, "remove")["problems"]
+    assert "from EC:1 to EC:2" in problem and "set minio_server_parity: 1." in problem
+    for parity in (1, 2):
+        assert pools.change(plan(listed, parity=parity), info, "remove")["problems"] == []
+
+
+def test_half_done_removal_goes_on_although_an_unpatched_node_passes_on_other_pool_numbers():
+    info = cluster(FIRST, SECOND, states={0: "complete"}, broken=("minio4",))
+    info["servers"] = [{"endpoint": "minio4:9000", "state": "initializing"}]
+    info["drives"][3]["pool"] = 0
+    found = pools.change(planned(SECOND), info, "remove")
+    assert (found["problems"], found["removed"]) == ([], FIRST)
+
+
+def test_plan_of_a_decommission_names_hosts_and_drives():
+    note = pools.room(cluster(FIRST, SECOND), 2, 85)["note"]
+    assert note.startswith(f"pool 2 ({DRIVE} on minio4, minio5, minio6) is serving")
+
+
+def test_decommission_needs_all_drives_of_its_target_only():
+    assert pools.room(cluster(FIRST, SECOND, broken=("minio2",)), 1, 85)["problems"] == []
+    (problem,) = pools.room(cluster(FIRST, SECOND, broken=("minio2",)), 2, 85)["problems"]
+    assert f"offline (minio2:{DRIVE})" in problem
+
+
+@pytest.mark.parametrize(
+    ("free", "state", "total", "step"),
+    [
+        ((60, 60), "serving", "400 GiB usable, 240 GiB free (40 % full)", "nothing is left"),
+        ((0, 100), "serving", "400 GiB usable, 200 GiB free (50 % full)", "run rebalance.yml"),
+        ((0, 30), "serving", "400 GiB usable, 60 GiB free (85 % full)", "with expand.yml"),
+        ((100, 60), "complete", "200 GiB usable, 120 GiB free (40 % full)", "remove_pool.yml"),
+        ((80, 60), "canceled", "200 GiB usable, 120 GiB free (40 % full)", "recommission=true"),
+    ],
+)
+def test_last_lines_give_the_capacity_and_the_next_step(free, state, total, step):
+    info = cluster(FIRST, SECOND, states={0: state})
+    info["backend"] = {"standard_parity": 1}
+    info["sets"] = [{"pool": pool, "set": 0, "data": 2} for pool in (0, 1)]
+    for number, drive in enumerate(info["drives"]):
+        # The fullest drive limits its set.
+        drive.update(set=0, total=100 * GIB, available=(free[drive["pool"]] + number % 3) * GIB)
+    first, *_pools, last = capacity.summary(info)
+    assert first == f"Capacity: {total}, EC:1" and last.startswith("Next: ") and step in last

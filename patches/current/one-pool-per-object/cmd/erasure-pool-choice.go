@@ -24,6 +24,12 @@ func (z *erasureServerPools) choosePool(ctx context.Context, bucket, object stri
 	if pool := z.getAvailablePoolIdx(ctx, bucket, object, size); pool >= 0 {
 		return pool, nil
 	}
+	if pool := z.poolForSettings(); pool >= 0 && mayUseReserve(bucket, object) {
+		if err == nil {
+			pool = found.Index
+		}
+		return pool, nil // The drives lend it their reserve.
+	}
 	return -1, toObjectErr(errDiskFull)
 }
 
@@ -31,7 +37,9 @@ func (z *erasureServerPools) choosePool(ctx context.Context, bucket, object stri
 func (z *erasureServerPools) isFull(ctx context.Context, pool int, bucket, object string, size int64) bool {
 	drives := getDiskInfos(ctx, z.serverPools[pool].getHashedSet(object).getDisks()...)
 	if isMinioMetaBucketName(bucket) { // Settings may use the last bytes.
-		return !slices.ContainsFunc(drives, func(drive *DiskInfo) bool { return drive != nil && drive.Used < drive.Total })
+		return !slices.ContainsFunc(drives, func(drive *DiskInfo) bool {
+			return drive != nil && drive.Used < drive.Total && (drive.Free >= driveLastBytes || mayUseReserve(bucket, object))
+		})
 	}
 	room, err := hasSpaceFor(drives, size)
 	return err == nil && !room

@@ -123,7 +123,7 @@ func (q *repairQueue) failures() []*repairFailure {
 // count them, because they need no credentials.
 func (a adminAPIHandlers) RepairFailuresHandler(w http.ResponseWriter, r *http.Request) {
 	if api, _ := validateAdminReq(r.Context(), w, r, policy.HealAdminAction); api != nil {
-		body, _ := json.Marshal(map[string]any{"failures": globalRepairs.failures()})
+		body, _ := json.Marshal(map[string]any{"failures": globalRepairs.failures(), "lost": localLostVersions(r.Context(), api)})
 		writeSuccessResponseJSON(w, body)
 	}
 }

@@ -241,6 +241,9 @@ func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, 
 			if !deleted[id] {
 				deleted[id], _ = deletedWithTree(ctx, holders, lacking, bucket, object, fi)
 			}
+			if !deleted[id] {
+				c.noteLoss(ctx, fi, lacking)
+			}
 		}
 		if !deleted[id] || isLocked(fi) {
 			return c.moveAside(ctx, i, setAsideDir, reason, "")

@@ -48,7 +48,7 @@ func (walk poolWalk) each(ctx context.Context, from string, visit func(metaCache
 // movedSince says whether a decommission or rebalance runs, or has ended after that time.
 func (z *erasureServerPools) movedSince(since time.Time) bool {
 	z.poolMetaMutex.RLock()
-	moved := slices.ContainsFunc(z.poolMeta.Pools, func(pool PoolStatus) bool {
+	moved := lastRecommission.Load() > since.UnixNano() || slices.ContainsFunc(z.poolMeta.Pools, func(pool PoolStatus) bool {
 		d := pool.Decommission
 		return d != nil && (!d.Complete && !d.Failed && !d.Canceled || pool.LastUpdate.After(since))
 	})

@@ -364,6 +364,9 @@ func (z *erasureServerPools) decommissionKey(ctx context.Context, source *erasur
 
 	z.poolMetaMutex.Lock()
 	defer z.poolMetaMutex.Unlock()
+	if ctx.Err() != nil {
+		return // The run was stopped, and the counts may be those of the next one.
+	}
 	for _, version := range moved {
 		z.poolMeta.CountItem(pool, version.Size, false)
 	}

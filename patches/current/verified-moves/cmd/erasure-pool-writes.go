@@ -112,18 +112,21 @@ func (z *erasureServerPools) followMoves(ctx context.Context) {
 	for sleepContext(ctx, poolMetaPoll) == nil {
 		z.followRebalance(ctx)
 		var stored poolMeta
+		began := time.Now()
 		if stored.load(ctx, z.serverPools[0], z.serverPools) != nil {
 			continue
 		}
 		z.poolMetaMutex.Lock()
 		for _, pool := range stored.Pools {
-			i := slices.IndexFunc(z.poolMeta.Pools, func(known PoolStatus) bool { return known.CmdLine == pool.CmdLine })
-			if i < 0 || pool.Decommission == nil {
+			// The node that runs the decommission is ahead of the file.
+			i := z.poolNamed(pool.CmdLine)
+			if i < 0 || z.decommissionCancelers[i] != nil {
 				continue
 			}
-			// The node that runs the decommission is ahead of the file.
-			if known := &z.poolMeta.Pools[i]; z.decommissionCancelers[i] == nil && (known.Decommission == nil || pool.LastUpdate.After(known.LastUpdate)) {
-				known.Decommission, known.LastUpdate = pool.Decommission, pool.LastUpdate
+			// A suspension counts whatever the nodes' clocks say, unless it was just taken back.
+			known := z.poolMeta.Pools[i]
+			if pool.LastUpdate.After(known.LastUpdate) || known.Decommission == nil && lastRecommission.Load() < began.Add(-poolMetaPoll).UnixNano() {
+				z.adoptPoolState(i, pool)
 			}
 		}
 		z.poolMetaMutex.Unlock()

@@ -7,8 +7,11 @@ minio_topology_pool: 0
 # Maximum usage of the remaining pools after a decommission, in percent.
 minio_topology_fill_limit: 85
 
-# Cancel a running decommission or rebalance instead of starting one.
+# Cancel a running decommission or rebalance instead of starting one. expand.yml and remove_pool.yml then go on.
 minio_topology_stop: false
+
+# Cancel the pool's decommission, and let the pool accept new objects again. Moved objects stay where they are.
+minio_topology_recommission: false
 
 # Confirms that all clients have stopped writing, and gives up the open uploads of a decommissioned pool. Other builds of MinIO than
 # the default need it to move objects (docs/other_builds.md).

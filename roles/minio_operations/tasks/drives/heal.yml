@@ -16,7 +16,7 @@
 - name: drives | heal | Show the heal result
   ansible.builtin.debug:
     msg: >-
-      {{ __minio_topology_heal.heal.healed }} objects ({{ __minio_topology_heal.heal.bytes_healed | human_readable }}) were rebuilt,
-      {{ __minio_topology_heal.heal.failed }} objects could not be rebuilt
+      {{ __minio_topology_heal.heal.healed }} objects ({{ __minio_topology_heal.heal.bytes_healed | human_readable }}) were rebuilt.
+      The verification names the versions that could not be rebuilt.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when: not ansible_check_mode

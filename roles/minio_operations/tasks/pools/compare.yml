@@ -14,3 +14,18 @@
   ansible.builtin.debug:
     msg: "{{ __minio_topology_change.note }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+
+- name: pools | compare | Stop moving objects
+  oracle1.minio.pool:
+    action: "{{ item.action }}"
+    pool: "{{ item.pool | default(omit) }}"
+  loop: "{{ __minio_topology_change.first }}"
+  loop_control:
+    label: "{{ item.action }}"
+  module_defaults:
+    group/oracle1.minio.minio: "{{ __minio_api }}"
+  delegate_to: localhost
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"

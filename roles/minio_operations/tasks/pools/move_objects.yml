@@ -1,7 +1,7 @@
 ---
 - name: pools | move_objects | Start or cancel the decommission
   oracle1.minio.pool:
-    action: "{{ 'cancel_decommission' if minio_topology_stop | bool else 'decommission' }}"
+    action: "{{ 'recommission' if minio_topology_recommission | bool else 'cancel_decommission' if __minio_topology_stopping else 'decommission' }}"
     pool: "{{ minio_topology_pool | int - 1 }}"
     again: "{{ __minio_topology_again }}"
     wait: true
@@ -20,7 +20,7 @@
     __minio_topology_aside: false
     __minio_topology_only_drives: true
   when:
-    - not minio_topology_stop | bool
+    - not __minio_topology_stopping
     - not ansible_check_mode
 
 - name: pools | move_objects | Report unreadable leftover objects
@@ -28,6 +28,6 @@
     msg: "{{ __minio_topology_remains.note }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when:
-    - not minio_topology_stop | bool
+    - not __minio_topology_stopping
     - not ansible_check_mode
     - __minio_topology_remains.note | length > 0

@@ -1,6 +1,9 @@
 ---
 # How the pools in the inventory differ from those of the running cluster.
-__minio_topology_change: "{{ __minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, __minio_topology_kind) }}"
+__minio_topology_change: >-
+  {{ __minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, __minio_topology_kind, minio_topology_stop | bool) }}
+# Whether decommission.yml stops a decommission.
+__minio_topology_stopping: "{{ minio_topology_stop | bool or minio_topology_recommission | bool }}"
 # Result of checking that the remaining pools have space for the data of the pool to decommission.
 __minio_topology_room: >-
   {{ __minio_topology_cluster.info | oracle1.minio.pool_room(minio_topology_pool | int, minio_topology_fill_limit | float) }}

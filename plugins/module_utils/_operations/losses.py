@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Name the versions that too few drives have, with the commands that bring them back."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+SHOWN = 10
+WAYS_BACK = (
+    "Bring a lost object back from its replica with retrieve.yml -e "
+    "minio_retrieve_path=BUCKET/KEY, or delete it on a node with "
+    "`sudo /usr/local/bin/mc rm --version-id VERSION oracle1/BUCKET/KEY`"
+)
+
+
+def retrieve(path: str) -> str:
+    """Return the playbook and its argument, quoted for a shell."""
+    if re.fullmatch(r"[\w./-]+", path, re.ASCII):
+        return f"retrieve.yml -e minio_retrieve_path={path}"
+    # Ansible splits NAME=VALUE at spaces, and renders braces as a template.
+    value = {"__ansible_unsafe": path} if "{" in path else path
+    return f"retrieve.yml -e {shlex.quote(json.dumps({'minio_retrieve_path': value}))}"
+
+
+def unreadable(path: str, version: str) -> str:
+    """Advise on a version that is still listed."""
+    option = f"--version-id {version} " if version else ""
+    return (
+        f"{path} (too few drives have it: bring it back from its replica with {retrieve(path)}, "
+        "or delete it on a node "
+        f"with `sudo /usr/local/bin/mc rm {option}{shlex.quote(f'oracle1/{path}')}`)"
+    )
+
+
+def not_rebuilt(host: str, drives: Sequence[Mapping[str, Any]] | None) -> list[str]:
+    """Describe what the heal of a node's new drives has lost. `drives` is from redundancy_info."""
+    problems = []
+    for drive in drives or ():
+        shown = drive["versions"][:SHOWN]
+        names = "; ".join(
+            f"{path}, {'delete marker' if item.get('marker') else 'version'} {item['version']} "
+            f"({retrieve(path)})"
+            for item in shown
+            for path in [f"{item['bucket']}/{item['object']}"]
+        )
+        more = f" and {drive['count'] - len(shown)} more" * (drive["count"] > len(shown))
+        problems.append(
+            f"{host}: {drive['count']} versions could not be rebuilt for a new drive, and are LOST "
+            f"unless the old drive or a replica has them: {names}{more}. An upload that a crash "
+            f"has interrupted looks the same. To accept the loss, run `sudo rm "
+            f"{shlex.quote(drive['file'])}` on {host}; that file lists them all"
+        )
+    return problems

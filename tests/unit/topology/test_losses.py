@@ -1,0 +1,32 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The messages about versions that a replacement could not rebuild."""
+
+from __future__ import annotations
+
+import shlex
+
+import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible.parsing.splitter import parse_kv
+from ansible.template import Templar
+
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import losses, verify
+
+
+@pytest.mark.parametrize("key", ["a/b.pdf", "two words", "it's", "a=b", "{{ 1 }}", "ä$(x)\\"])
+def test_printed_command_gives_the_playbook_the_exact_key(key):
+    _playbook, _option, argument = shlex.split(losses.retrieve(f"data/{key}"))
+    given = DataLoader().load(argument) if argument[0] == "{" else parse_kv(argument)
+    assert Templar().template(given["minio_retrieve_path"]) == f"data/{key}"
+
+
+def test_lost_version_fails_the_verification_with_its_way_back():
+    version = {"bucket": "data", "object": "key", "version": "null"}
+    drive = {"file": "/mnt/drive/.minio.sys/lost-versions", "count": 3, "versions": [version]}
+    node = {"redundancy": {"pending": 0, "failed": 0}, "damage": {"lost_versions": [drive]}}
+    check = verify.check_redundancy({"minio1": node})
+    assert not check["ok"]
+    assert "(retrieve.yml -e minio_retrieve_path=data/key) and 2 more" in check["detail"]
+    assert f"`sudo rm {drive['file']}` on minio1" in check["detail"]
