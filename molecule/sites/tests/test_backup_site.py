@@ -53,6 +53,7 @@ def run(folder: Path, line: str, passes: bool = True) -> str:
         if not key.startswith(("ANSIBLE_", "PYTHONPATH"))
     }
     kept["ANSIBLE_COLLECTIONS_PATH"] = str(folder / "installed")
+    kept["ANSIBLE_SKIP_TAGS"] = "grafana"  # The default scenario tests it.
     done = subprocess.run(
         line,
         shell=True,

@@ -15,11 +15,10 @@ minio_server_drives:
 minio_server_settings:
   MINIO_KEEP_VERSIONS: "on"
 
-# Name who gets the alerts of this site (docs/monitoring.md#receive-alerts). They need no Grafana.
+# Name who gets the alerts of this site (docs/monitoring.md#receive-alerts).
 # minio_prometheus_receivers:
 #   - name: operators
 #     email: {to: ops@example.com, from: backup@example.com, smarthost: "mail.example.com:587"}
-minio_grafana_install: false
 
 # Needed if the cluster encrypts objects.
 # minio_server_encryption: all
