@@ -181,6 +181,25 @@ def test_damaged_copy_fails_comparison_and_resync_until_it_is_repaired(
 
 
 @pytest.mark.nightly
+def test_damaged_small_copy_is_repaired(backup: Backup) -> None:
+    backup.configure()
+    backup.put("small", body := os.urandom(3000))
+    file = backup.site.drive(1) / NAME / "small/xl.meta"
+    file.write_bytes(file.read_bytes().replace(body[:8], b"bit rot!"))
+    assert "cannot read 1 of 1" in backup.step("compare")
+    assert "1 versions were repaired" in backup.step("compare", keep="primary")
+    assert backup.site.get(1, f"/{NAME}/small").body == body
+    must(backup.cluster.delete(1, f"/{NAME}/small"))
+    versions = version_ids(backup.cluster, f"/{NAME}")
+    until("the delete marker", lambda: version_ids(backup.site, f"/{NAME}") == versions)
+    file.write_bytes(b"bit rot")
+    assert "its metadata is damaged" in backup.step("compare")
+    assert "2 versions were repaired" in backup.step("compare", keep="primary")
+    assert version_ids(backup.site, f"/{NAME}") == versions
+    assert backup.site.get(1, f"/{NAME}/small", versionId=versions[1]).body == body
+
+
+@pytest.mark.nightly
 def test_damage_outside_the_sample_is_found_by_a_full_read(backup: Backup, monkeypatch) -> None:
     monkeypatch.setattr(reading.Sample, "offer", lambda *_arguments: None)
     backup.configure()

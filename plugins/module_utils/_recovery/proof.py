@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 from urllib.parse import parse_qsl
 
@@ -15,7 +16,7 @@ from .._api.errors import NotPossible, Rejected, Unreachable
 from .._engine.progress import Lines
 from .._operations.compare import Difference
 from .._operations.reading import WINDOW, damage, damaged, impatient
-from .._operations.versions import Tally, Version, served
+from .._operations.versions import LISTED, Bucket, Tally, Version, served
 from .audit import Replicated
 from .conflicts import Copies
 from .retrieve import is_key
@@ -44,6 +45,9 @@ class Restorable(Replicated):
         super().__init__(copies, rules, ())
         self._findings = findings
         self._suspects: list[Version] = []
+        # The versions of keys whose metadata the replica cannot read.
+        self._unlisted: dict[str, list[Version]] = {}
+        self._probes = itertools.count()
 
     def _name(self, version: Version) -> str:
         return f"{self.source.name}/{version.key}"
@@ -67,13 +71,30 @@ class Restorable(Replicated):
 
     def _judge(self, version: Version, copy: Version | None) -> tuple[str, str]:
         reason, detail = super()._judge(version, copy)
-        if reason == "unreadable" and copy and damage(impatient(self.target), copy):
+        if reason == "unreadable" and copy and damage(self._impatient, copy):
             self._suspects.append(copy)  # Bytes are compared where the ETags differ.
             return "", ""
         return reason, detail
 
+    def _has_lost_metadata(self, version: Version) -> bool:
+        """A listing omits such a key, and a resync cannot write it."""
+        if next(self._probes) > LISTED:  # A new replica lacks millions of keys.
+            return False
+        try:
+            self._impatient.read("HEAD", version)
+        except Rejected as error:
+            return error.status >= 500
+        return False
+
+    @cached_property
+    def _impatient(self) -> Bucket:
+        return impatient(self.target)
+
     def differences(self, ours: list[Version], theirs: list[Version]) -> list[Difference]:
         found = super().differences(ours, theirs)
+        if found and not theirs and self._has_lost_metadata(ours[0]):
+            self._unlisted[ours[0].key] = [item for item in ours if self.is_due(item)]
+            return []
         if found or not ours or served(ours) == served(theirs):
             return found
         newest = ours[0]
@@ -108,6 +129,11 @@ class Restorable(Replicated):
                 lines.tell(f"{findings.read} versions read, now in {self.source.name}")
                 if reason:
                     self._record(version, reason, repair)
+        for history in self._unlisted.values():
+            # Only data replaces the damaged file, so delete markers come last.
+            for version in sorted(history, key=lambda item: item.marker):
+                findings.read += 1
+                self._record(version, "its metadata is damaged", repair)
 
     def _record(self, copy: Version, reason: str, repair: bool) -> None:
         name = f"{self._name(copy)} (version {copy.id})"
@@ -118,7 +144,7 @@ class Restorable(Replicated):
         if repair:
             try:
                 transfer(impatient(self.source), self.target, version, True)
-                reason = damage(self.target, copy)
+                reason = "" if copy.marker else damage(self.target, copy)
             except (NotPossible, Rejected, Unreachable) as problem:
                 reason = f"its repair has failed: {problem}"
         if reason:
