@@ -31,9 +31,9 @@ def commands(page: str) -> list[str]:
     return [re.sub(r"playbooks/(\w+).yml", r"oracle1.minio.\1", line) for line in lines]
 
 
-INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, RETRIEVE, *RECOVER = commands(
-    GUIDE
-)
+INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, RETRIEVE = commands(GUIDE)
+EMERGENCIES = (ROOT / "docs/emergencies.md").read_text()
+RECOVER = commands(EMERGENCIES.split("## The cluster is lost")[1].split("\n## ")[0])[:2]
 BACK_UP = commands(SETTINGS_GUIDE)[0]
 COPY, MARK, DEPLOY, RESTORE, CONFIGURE, FILL = (
     line for line in commands(SETTINGS_GUIDE) if "inventories/drill" in line
