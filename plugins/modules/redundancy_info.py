@@ -133,13 +133,14 @@ def main() -> None:
     params, damaged = module.params, {}
     try:
         node = Node(params["endpoint"], params["ca_path"])
-        found = of_node(node)
         if params["drives"]:
             account = params["access_key"] or "", params["secret_key"] or ""
             # Without keys, the node still reports what its health check shows.
             with contextlib.suppress(OSError):
                 account = account if account[0] else process.account("minio.service")
             damaged = damage.find(node, account, params["drives"])
+        # Afterwards, because the server retries its failed repairs when it lists them.
+        found = of_node(node)
     except (OSError, ValueError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, redundancy=found.as_result(), damage=damaged)

@@ -12,6 +12,7 @@ backup minio_backup:
   - [minio_backup_schedule, hourly, *timer, OnCalendar=hourly]
   - [minio_backup_dir, /srv/backups, &backup /etc/minio/backup/settings.json, '"directory": "/srv/backups"']
   - [minio_backup_dir, /srv/backups, &backup_unit /etc/systemd/system/oracle1-minio-backup.service, ReadWritePaths=/srv/backups]
+  - [minio_drill, true, *backup, 'not "offsite"', offsite]
   - [minio_backup_keep, 3, *backup, '"keep": 3,']
   - [minio_backup_keep_days, 7, *backup, '"keep_days": 7,']
   - [minio_backup_paths, [/etc/hosts], *backup, '"paths": [ "/etc/hosts" ]']

@@ -90,6 +90,7 @@ two_pools:
       content: {drives: 1, uploads: 0, settings: {}, objects: &none {count: 0, names: []}, superseded: *none, stuck: *none, nested: *none, markers: *none}
 uneven: {results: {pool: {pool: {uneven: true}}}}
 older_copy: {results: {pool_content_info: {content: {superseded: {count: 1, names: [photos/a]}}}}}
+offsite: {vars: {minio_backup_offsite: {endpoint: "https://example.com", access_key: a, secret_key: b, bucket: far}}}
 writes_stopped: {vars: {minio_topology_writes_stopped: true}}
 new_drive:
   vars: {minio_topology_host: minio1, minio_topology_drive: /mnt/minio/drive1}

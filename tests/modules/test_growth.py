@@ -199,9 +199,16 @@ def test_operator_finds_a_way_out(tmp_path, case: Case) -> None:
         operator.finish(case.operation)
         if case.state in ("rot", "lost"):
             operator.finish("heal")
-        if any(VICTIM[1:] in message for message in operator.told):
-            assert case.state == "lost" or case.operation == "replace_drive"
-            client.stored = {key: body for key, body in client.stored.items() if key[0] != VICTIM}
+        # Only a second fault may cost a version. A drive that fills up can miss the last upload.
+        second_fault = case.operation == "replace_drive" and case.state not in (
+            "healthy",
+            "full_pool",
+        )
+        assert not operator.given_up or second_fault or case.state == "lost"
+        client.stored = {
+            k: body for k, body in client.stored.items() if k[1] not in operator.given_up
+        }
+        assert len(operator.given_up) < 2
 
         verify(hosts)
         must(hosts.put(hosts.entry(), "/new", b""))

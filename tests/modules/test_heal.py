@@ -343,8 +343,8 @@ def test_unpatched_server_answers_nosuchbucket_if_a_new_drive_lacks_the_buckets_
 @pytest.mark.nightly
 def test_wait_for_a_drive_survives_a_short_stop_after_use_timeout(tmp_path, monkeypatch):
     operation = "ansible_collections.oracle1.minio.plugins.module_utils._operations.heal"
-    # Stands in for a long heal: the wait ends only after so many good polls in a row.
-    monkeypatch.setattr(f"{operation}.LOOKS", 25)
+    # Stands in for a long heal: the wait ends only after so many good seconds in a row.
+    monkeypatch.setattr(f"{operation}.STEADY", 30)
     with Nodes(tmp_path) as nodes:
         outage = threading.Timer(22, lambda: (nodes.kill(3), time.sleep(4), nodes.start(3)))
         outage.start()

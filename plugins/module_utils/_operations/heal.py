@@ -20,7 +20,7 @@ from .._api.heals import GONE, NOT_IN_PREFIX, SYSTEM, Heal, end, failure, is_bro
 from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
 from .._engine.references import demand
-from .losses import WAYS_BACK
+from .losses import advice
 
 SPEC: dict[str, dict[str, Any]] = {
     "action": {"type": "str", "choices": ["start", "status", "drives"], "default": "start"},
@@ -39,9 +39,9 @@ SPEC: dict[str, dict[str, Any]] = {
     "progress_path": {"type": "path"},
 }
 RULES: dict[str, Any] = {"required_by": {"prefix": ["bucket"]}}
-# Consecutive polls in which a replaced drive must look healed. One is not enough: a new drive looks
-# healthy for a moment before it reports that it is healing.
-LOOKS = 2
+# Seconds for which a replaced drive must look healed. The servers' caches show the old drive for up
+# to two seconds, and a new one looks healthy for a moment before it reports that it is healing.
+STEADY = 3.0
 SCAN_MODES = {"normal": 1, "deep": 2}
 MOST_PROBLEMS = 20
 # Number of times to retry objects that failed to heal. They may just have been locked.
@@ -443,10 +443,10 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
         )
 
     def act() -> tuple[bool, Mapping[str, Any]]:
-        in_a_row, pace, online = 0, Pace(), began
+        pace, online, unfinished = Pace(), began, time.monotonic()
 
         def whole(seen: Sequence[Mapping[str, Any]]) -> bool:
-            nonlocal in_a_row, online
+            nonlocal online, unfinished
             unused = [
                 f"{drive['name']} is {drive['state']}" for drive in seen if drive["state"] != "ok"
             ]
@@ -457,8 +457,9 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
                     f"not online within {params['use_timeout']} seconds: {', '.join(unused)}",
                     attempt="wait for the drives to come online",
                 )
-            in_a_row = in_a_row + 1 if all(drive["finished"] for drive in seen) else 0
-            return in_a_row >= LOOKS
+            if not all(drive["finished"] for drive in seen):
+                unfinished = time.monotonic()
+            return time.monotonic() - unfinished >= STEADY
 
         seen = until(
             look,
@@ -474,7 +475,8 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
             left = Walk(client, "", {**params, **EVERYTHING}).run().failed
             if left:
                 raise Problem(
-                    f"objects that could not be rebuilt: {'; '.join(_problems(left))}. {WAYS_BACK}",
+                    f"objects that could not be rebuilt: {'; '.join(_problems(left))}. "
+                    + advice(_problems(left)),
                     attempt="heal the drives",
                 )
         return False, value(seen)

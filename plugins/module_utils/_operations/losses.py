@@ -12,10 +12,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 SHOWN = 10
-WAYS_BACK = (
-    "Bring a lost object back from its replica with retrieve.yml -e "
-    "minio_retrieve_path=BUCKET/KEY, or delete it on a node with "
-    "`sudo /usr/local/bin/mc rm --version-id VERSION oracle1/BUCKET/KEY`"
+# A problem of the module heal, for a version without read quorum.
+UNREADABLE = re.compile(
+    r"([^.].*?)(?: \(version (\S+)\))?: Storage resources are insufficient for the read"
 )
 
 
@@ -36,6 +35,19 @@ def unreadable(path: str, version: str) -> str:
         "or delete it on a node "
         f"with `sudo /usr/local/bin/mc rm {option}{shlex.quote(f'oracle1/{path}')}`)"
     )
+
+
+def advice(problems: Sequence[str]) -> str:
+    """Say what to do about the objects that a heal could not repair."""
+    found = [UNREADABLE.match(problem) for problem in problems]
+    lost = [unreadable(match[1], match[2] or "null") for match in found if match]
+    steps = [f"If all drives are online, these are lost: {'; '.join(lost[:SHOWN])}."] * bool(lost)
+    if not all(found):
+        steps.append(
+            "Write errors do not lose an object; verify.yml names the drive. If it is full, move "
+            "objects to a pool with room with rebalance.yml."
+        )
+    return " ".join(steps)
 
 
 def not_rebuilt(host: str, drives: Sequence[Mapping[str, Any]] | None) -> list[str]:

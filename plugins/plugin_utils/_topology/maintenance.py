@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.oracle1.minio.plugins.module_utils._operations.losses import WAYS_BACK
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.losses import advice
 
 Result = Mapping[str, Any]
 HostVars = Mapping[str, Mapping[str, Any]]
@@ -76,7 +76,7 @@ def heal_report(
         "buckets": heals if buckets else heals[0]["buckets"],
         "bucket_settings": settings.get("repaired", []),
         "problems": [*problems, *settings.get("problems", [])],
-        "advice": WAYS_BACK if problems else "",
+        "advice": advice(problems),
         "not_checked": (
             {"reason": UNPATCHED, "hidden_objects": _hidden_objects(unpatched, hostvars)}
             if unpatched

@@ -6,6 +6,8 @@ __minio_backup_host: >-
   {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
   else __minio_nodes | select('in', minio_server_hosts) | reject('in', __minio_down) | first | default(minio_backup_host) }}
 
+# A drill has the real cluster's name, so its copies would join the real ones.
+__minio_backup_copies_offsite: "{{ minio_backup_offsite | length > 0 and not minio_drill | bool }}"
 __minio_backup_is_off: "{{ not minio_backup_schedule }}"
 # The two traces of an earlier backup.yml: a timer or a record on any node, and the account with this cluster's secret key.
 __minio_backup_states: "{{ ansible_play_hosts | map('extract', hostvars, ['__minio_backup_seen', 'member', 'backup']) }}"
@@ -28,7 +30,7 @@ __minio_backup_files:
   - path: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
     content: "{{ minio_backup_recipient }}"
   - path: "{{ __minio_backup_settings_file }}"
-    secret: "{{ __minio_backup_settings | combine({'offsite': minio_backup_offsite} if minio_backup_offsite else {}) | to_nice_json }}\n"
+    secret: "{{ __minio_backup_settings | combine({'offsite': minio_backup_offsite} if __minio_backup_copies_offsite else {}) | to_nice_json }}\n"
     mode: "0600"
   - path: /etc/systemd/system/{{ __minio_backup_unit }}.service
     content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"

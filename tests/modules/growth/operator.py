@@ -16,9 +16,9 @@ from tests.support.s3 import must
 # This cluster has no replica, so the operator accepts a loss that a message has named.
 ADVICE = re.compile(
     rf"(?P<playbook>{'|'.join(PLAYBOOKS)})\.yml(?P<options>( -e \w+=\w+)*)"
-    r"|adding(?P<again> -e \w+=\w+)|sudo rm (?P<notes>\S+)`|(?P<delete>mc rm )"
+    r"|adding(?P<again> -e \w+=\w+)|sudo rm (?P<notes>\S+)`"
+    r"|mc rm --version-id (?P<version>\S+) oracle1(?P<path>\S+)`"
 )
-VERSION = r"(kept/\w+)\b.*?version(?:-id)? ([0-9a-f-]{36})"
 
 
 def options(text: str) -> dict:
@@ -27,7 +27,7 @@ def options(text: str) -> dict:
 
 
 class Operator:
-    """`told` has all messages."""
+    """`told` has all messages, and `given_up` the IDs of the versions that they call lost."""
 
     def __init__(self, hosts: Hosts) -> None:
         self.hosts, self.told, self.tried, self.given_up = hosts, [], set(), set()
@@ -85,10 +85,10 @@ class Operator:
             given.update(options(advice["again"]))
         elif advice["notes"]:
             os.remove(advice["notes"])
-        elif advice["delete"]:
-            for path, version in re.findall(VERSION, advice.string):
-                must(self.hosts.delete(self.hosts.entry(), f"/{path}", versionId=version))
-                self.given_up.add(version)
+            self.given_up.update(re.findall(r"version ([0-9a-f-]{36})", advice.string))
+        elif version := advice["version"]:
+            must(self.hosts.delete(self.hosts.entry(), advice["path"], versionId=version))
+            self.given_up.add(version)
         else:
             self.edit_inventory(advice["playbook"])
             self.finish(advice["playbook"], chain, **options(advice["options"]))

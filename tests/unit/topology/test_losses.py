@@ -30,3 +30,11 @@ def test_lost_version_fails_the_verification_with_its_way_back():
     assert not check["ok"]
     assert "(retrieve.yml -e minio_retrieve_path=data/key) and 2 more" in check["detail"]
     assert f"`sudo rm {drive['file']}` on minio1" in check["detail"]
+
+
+def test_only_an_unreadable_object_gets_the_advice_to_delete_it():
+    full = "data/a (version 1): all drives had write errors, unable to heal data/a"
+    lost = "data/b: c: Storage resources are insufficient for the read operation data/b: c"
+    assert "mc rm" not in losses.advice([full])
+    assert losses.advice([full, lost]).count("mc rm") == 1
+    assert "mc rm --version-id null 'oracle1/data/b: c'" in losses.advice([lost])

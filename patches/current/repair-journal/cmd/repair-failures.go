@@ -9,9 +9,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/minio/madmin-go/v3"
 	"github.com/minio/pkg/v3/policy"
@@ -19,6 +21,8 @@ import (
 
 // Lost objects come last, so the list has every object that another drive's removal would endanger.
 const repairFailuresListed = repairStuckLimit
+
+const repairRetryWait = 5 * time.Second
 
 // repairDrivesError names the drives on which a repair did not succeed.
 type repairDrivesError struct {
@@ -119,10 +123,32 @@ func (q *repairQueue) failures() []*repairFailure {
 	return failures[:min(len(failures), repairFailuresListed)]
 }
 
+// retryFailed tries the failed repairs again, so that an operator who has removed a cause need not wait
+// for their pause. It returns after a few seconds at most. Pending repairs come first.
+func (q *repairQueue) retryFailed(ctx context.Context) {
+	if status := q.status(); status.failed == 0 || status.pending > 0 {
+		return
+	}
+	asked, waiting := time.Now(), map[repairKey]*repairEntry{}
+	q.mu.Lock()
+	for key, entry := range q.entries {
+		if entry.failure != nil && !entry.running {
+			entry.next, q.soon[key], waiting[key] = asked, entry, entry
+		}
+	}
+	q.mu.Unlock()
+	for len(waiting) > 0 && time.Since(asked) < repairRetryWait && sleepContext(ctx, 50*time.Millisecond) == nil {
+		q.mu.Lock()
+		maps.DeleteFunc(waiting, func(_ repairKey, entry *repairEntry) bool { return entry.next.After(asked) })
+		q.mu.Unlock()
+	}
+}
+
 // RepairFailuresHandler lists the objects that this node cannot repair. The health checks only
 // count them, because they need no credentials.
 func (a adminAPIHandlers) RepairFailuresHandler(w http.ResponseWriter, r *http.Request) {
 	if api, _ := validateAdminReq(r.Context(), w, r, policy.HealAdminAction); api != nil {
+		globalRepairs.retryFailed(r.Context())
 		body, _ := json.Marshal(map[string]any{"failures": globalRepairs.failures(), "lost": localLostVersions(r.Context(), api)})
 		writeSuccessResponseJSON(w, body)
 	}
