@@ -85,7 +85,7 @@ def test_full_cluster_gets_further_drives_although_the_run_is_interrupted(s3, ru
     before = fill(s3, "a")
     green(run([OLD], "backup"))
     fill_up(s3)
-    run([OLD, MORE], "expand", killed_at="Check that the node is safe to stop")
+    run([OLD, MORE], "expand", killed_at="Wait until the node is safe to stop")
     assert not ssh("minio2", "systemctl", "restart", "--no-block", "minio").returncode
     done = green(run([OLD, MORE], "expand"))
     *capacity, step = done.result("Show the capacity and the next step")["msg"]
