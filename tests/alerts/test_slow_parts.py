@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The alert, verify and benchmark name the same slow part, and no healthy one."""
+"""The alert, verify and benchmark name the same slow part, and no healthy one.
+
+Run this on an idle machine: overload slows the healthy peers, too, and hides the fault.
+"""
 
 from __future__ import annotations
 
