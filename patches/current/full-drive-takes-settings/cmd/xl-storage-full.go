@@ -10,6 +10,7 @@ import (
 	"context"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/minio/minio/internal/disk"
@@ -86,4 +87,13 @@ func (z *erasureServerPools) poolForSettings() int {
 		}
 	}
 	return -1
+}
+
+// isCacheOnFullDrive says whether a repair fails only for a file of the scanner that has no room.
+// The scanner writes it again, so no operator has to act.
+func (er *erasureObjects) isCacheOnFullDrive(ctx context.Context, key repairKey) bool {
+	return disposable(key.bucket, key.object) && strings.HasPrefix(key.object, bucketMetaPrefix+SlashSeparator) &&
+		slices.ContainsFunc(getDiskInfos(ctx, er.getDisks()...), func(drive *DiskInfo) bool {
+			return drive != nil && drive.Free < driveReserveSize+driveLastBytes
+		})
 }

@@ -66,7 +66,11 @@ func (z *erasureServerPools) repair(ctx context.Context, key repairKey, interrup
 	}
 	var errs []error
 	for _, set := range z.setsFor(key.bucket, key.object) {
-		errs = append(errs, z.repairInSet(ctx, set, key, interrupted, z.drivesAway(set, drives)))
+		err := z.repairInSet(ctx, set, key, interrupted, z.drivesAway(set, drives))
+		if err != nil && set.isCacheOnFullDrive(ctx, key) {
+			err = nil
+		}
+		errs = append(errs, err)
 	}
 	if away := countErrs(errs, errRepairAway); away > 0 && away+countErrs(errs, nil) == len(errs) {
 		return errRepairAway

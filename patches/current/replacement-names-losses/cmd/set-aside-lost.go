@@ -39,18 +39,24 @@ type lostVersions struct {
 	Versions []lostVersion `json:"versions"`
 }
 
-// noteLoss comes before a copy is set aside, because a full drive does not keep that.
-func (c versionCopies) noteLoss(ctx context.Context, fi FileInfo, lacking []StorageAPI) {
+// noteLoss comes before a copy is set aside, because a full drive does not keep that. It fails for a
+// drive that has no format yet. It reads the drives' files, since their caches show the old drive for a while.
+func (c versionCopies) noteLoss(ctx context.Context, fi FileInfo, lacking []StorageAPI) error {
 	if isMinioMetaBucketName(c.bucket) {
-		return
+		return nil
 	}
 	line, _ := json.Marshal(lostVersion{c.bucket, decodeDirObject(c.object), c.version, fi.Deleted})
-	for i, info := range getDiskInfos(ctx, lacking...) {
-		if info == nil || info.Healing {
-			// The line begins anew, in case a crash has cut the last one.
-			healingLogIf(ctx, lacking[i].AppendFile(ctx, minioMetaBucket, lostVersionsFile, slices.Concat([]byte("\n"), line)))
+	for _, drive := range lacking {
+		if _, err := drive.StatInfoFile(ctx, minioMetaBucket, formatConfigFile, false); err != nil {
+			return errDiskNotFound
 		}
+		if tracker, err := loadHealingTracker(ctx, drive); isAbsence(err) || err == nil && tracker.Finished {
+			continue
+		}
+		// The line begins anew, in case a crash has cut the last one.
+		healingLogIf(ctx, drive.AppendFile(ctx, minioMetaBucket, lostVersionsFile, slices.Concat([]byte("\n"), line)))
 	}
+	return nil
 }
 
 // stillLost is false if the version has come back, or its bucket was deleted. Without an answer it is true.

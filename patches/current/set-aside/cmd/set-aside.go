@@ -229,7 +229,7 @@ func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, 
 	if silent := slices.IndexFunc(c.errs, isSilence); silent >= 0 {
 		return c.errs[silent]
 	}
-	deleted := make(map[writeID]bool)
+	deleted, unnoted := make(map[writeID]bool), make(map[writeID]error)
 	freeID := mustGetUUID()
 	return c.each(ctx, func(ctx context.Context, i int) error {
 		fi := c.metas[i]
@@ -242,8 +242,11 @@ func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, 
 				deleted[id], _ = deletedWithTree(ctx, holders, lacking, bucket, object, fi)
 			}
 			if !deleted[id] {
-				c.noteLoss(ctx, fi, lacking)
+				unnoted[id] = c.noteLoss(ctx, fi, lacking)
 			}
+		}
+		if unnoted[id] != nil {
+			return unnoted[id]
 		}
 		if !deleted[id] || isLocked(fi) {
 			return c.moveAside(ctx, i, setAsideDir, reason, "")
