@@ -20,6 +20,7 @@ jobs:
           - arm64
           - modules clients
           - modules-awx modules-maintenance
+          - modules-growth
           - sso
           - alerts
           - molecule-default
