@@ -1,5 +1,5 @@
 ---
-# Bring back an object or a bucket from its replica, with all versions and locks (docs/object_backup.md).
+# Bring back an object or a bucket from its replica, with all versions and locks (docs/backup.md).
 #   ansible-playbook playbooks/retrieve.yml -i inventories/prod -e minio_retrieve_path=oracle1-backups/report.pdf
 - name: Bring back objects from their replica
   hosts: minio_server

@@ -114,7 +114,7 @@ molecule-sites:
   - docs/replication.md
 molecule-sites-short:
   - *sites
-  - "{playbooks/compare.yml,playbooks/retrieve.yml,inventories/backup/*,docs/backup.md,docs/emergencies.md,docs/object_backup.md}"
+  - "{playbooks/compare.yml,playbooks/retrieve.yml,inventories/backup/*,docs/backup.md,docs/emergencies.md}"
   - roles/minio_operations/{tasks/recovery.yml,tasks/recovery/*,defaults/main/recovery.yml}
 molecule-rocky9-short: [lab/lookalikes/*, roles/minio_prometheus/tasks/archives.yml, molecule/shared/archives.yml]
 molecule-rocky9: [roles/minio_grafana/tasks/remove.yml, molecule/shared/tests/test_95_life.py]

@@ -1,5 +1,5 @@
 ---
-# One spare machine that keeps all versions of the cluster's buckets (docs/object_backup.md). Replace the example address.
+# One spare machine that keeps all versions of the cluster's buckets (docs/backup.md). Replace the example address.
 minio_server:
   hosts:
     backup1: {ansible_host: 198.51.100.11}

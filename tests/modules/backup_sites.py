@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster and the backup site of inventories/backup and docs/object_backup.md, on loopback."""
+"""A cluster and the backup site of inventories/backup and docs/backup.md, on loopback."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.s3 import must
 from tests.support.waiting import until
 
 GUIDE, SECRET, NAME = (
-    (ROOT / "docs/object_backup.md").read_text(),
+    (ROOT / "docs/backup.md").read_text(),
     "the-replicators-secret",
     "oracle1-backups",
 )

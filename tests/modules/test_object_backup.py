@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The backup site of inventories/backup and docs/object_backup.md, on loopback. The scenario `sites` installs it."""
+"""The backup site of inventories/backup and docs/backup.md, on loopback. The scenario `sites` installs it."""
 
 from __future__ import annotations
 

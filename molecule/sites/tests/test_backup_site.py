@@ -1,4 +1,4 @@
-"""The commands of docs/object_backup.md and of the drill, from the installed archive. These tests must run in file order."""
+"""The commands of docs/backup.md and of the drill, from the installed archive. These tests must run in file order."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ from tests.support.endpoint import Endpoint
 from tests.support.scenario.hosts import LAB, ssh
 
 pytestmark = pytest.mark.short
-GUIDE = (ROOT / "docs/object_backup.md").read_text()
-SETTINGS_GUIDE = (ROOT / "docs/backup.md").read_text()
+SETTINGS_GUIDE, GUIDE = (ROOT / "docs/backup.md").read_text().split("\n## Back up objects\n")
+GUIDE = GUIDE.partition("\n## ")[0]
 
 
 def commands(page: str) -> list[str]:

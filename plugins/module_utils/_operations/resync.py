@@ -136,7 +136,7 @@ class Audit:
         if unreadable and not result.failure:
             return (
                 f"the target cannot read {some(unreadable, len(unreadable))}. No resync repairs "
-                "that: see docs/object_backup.md#repair-a-damaged-copy"
+                "that: see docs/backup.md#repair-a-damaged-copy"
             )
         return result.failure
 

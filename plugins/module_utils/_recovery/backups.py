@@ -39,7 +39,7 @@ def _targets(client: Client, manifest: Manifest) -> list[tuple[str, Mapping[str,
     if not found:
         raise NotPossible(
             "this manifest replicates no bucket. Use the inventory that has the rules, or set up "
-            "a backup site (docs/object_backup.md)"
+            "a backup site (docs/backup.md#back-up-objects)"
         )
     return [(name, target) for (name, _place), target in found.items()]
 
