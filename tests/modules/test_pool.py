@@ -107,7 +107,7 @@ def test_running_decommission_can_be_cancelled(many):
     refused = run("pool", {"action": "decommission", "pool": "1"}, check=True)
     assert refused["failed"] and "no other pool can take its objects" in refused["msg"]
     busy = run("pool", {"action": "rebalance"}, check=True)
-    assert busy["failed"] and "a pool is being decommissioned" in busy["msg"]
+    assert busy["failed"] and "pool 1 is being decommissioned" in busy["msg"]
 
     assert run("pool", cancel, check=True)["changed"] is True
     assert states(run("pool", cancel)) == ["canceled", "serving"]
@@ -121,6 +121,14 @@ def test_running_decommission_can_be_cancelled(many):
         many.boto3().put_object(Bucket="many", Key=f"later{number}", Body=b"x")
     # MinIO writes no new objects to a pool whose decommission was cancelled.
     assert objects_in(many, "d") == left
+
+    back = {"action": "recommission", "pool": "0"}
+    assert run("pool", back, check=True)["changed"] is True
+    assert states(run("pool", back)) == ["serving", "serving"]
+    assert run("pool", back)["changed"] is False
+    for number in range(20):
+        many.boto3().put_object(Bucket="many", Key=f"again{number}", Body=b"x")
+    assert objects_in(many, "d") > left
 
 
 def free(server, pool):
