@@ -24,6 +24,8 @@ ROOT = Path(__file__).resolve().parents[1]
 REFERENCE = Path("docs/reference")
 COLLECTION = "oracle1.minio"
 WIDTH = 160
+# Pages of the reference without this notice are written by hand.
+NOTICE = "<!-- Written by docs/generate.py"
 
 # Conversions from Ansible's documentation markup to Markdown, applied in this order.
 MARKUP = (
@@ -120,7 +122,7 @@ def section(
 
 
 def page(title: str, source: str, short: str, body: list[str]) -> str:
-    notice = f"<!-- Written by docs/generate.py from {source}: edit that, then run it. -->"
+    notice = f"{NOTICE} from {source}: edit that, then run it. -->"
     return (
         "\n".join(
             [f"# {title}", "", notice, "", f"{markdown(short).rstrip('.')}.", "", *body]
@@ -368,6 +370,7 @@ def pages() -> dict[Path, str]:
     result: dict[Path, str] = dashboards.files() | runbook.files()
     index = [
         "See also [one list of all variables](variables.md), [the patch sets](patch_sets.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
+        "[The manual's index](../README.md#look-up) lists the tables of faults, limits and older updates.",
         "",
     ]
     # Document only the public modules, which are those in the action group `minio`.
@@ -444,6 +447,7 @@ def main() -> int:
             str(runbook.PAGE),
         )
         for path in ROOT.glob(pattern)
+        if path.parent != ROOT / REFERENCE or NOTICE in path.read_text()
     }
     differing = sorted(
         {

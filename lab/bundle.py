@@ -124,7 +124,7 @@ def binaries(to: Path, architectures: list[str]) -> None:
     if run(str(ROOT / ".venv/bin/python"), "-c", IS_LOCAL, cwd=ROOT) == "True":
         (to / LOCAL_GO).touch()
         print(
-            "GOTOOLCHAIN=local: the binaries can differ from the released ones (docs/releases.md)"
+            "GOTOOLCHAIN=local: the binaries can differ from the released ones (docs/other_builds.md)"
         )
 
 

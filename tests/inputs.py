@@ -34,7 +34,7 @@ COUNTED: dict[str, Callable[[bytes], bytes]] = {
     "roles/minio_cluster/files/releases.yml": _builds,
     "patches/*.txt": lambda text: b"".join(re.findall(rb"(?ms)^closes: .*?$|^file: .*", text)),
     # The table of faults.
-    "docs/monitoring.md": lambda text: b"".join(re.findall(rb"(?m)^\| .*", text)),
+    "docs/reference/alert_messages.md": lambda text: b"".join(re.findall(rb"(?m)^\| .*", text)),
     # Tests run the examples.
     "*.md": lambda text: b"\n".join(CODE_BLOCK.findall(text)),
 }

@@ -48,6 +48,7 @@ modules:
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
   - docs/{backup,buckets,configuration,load_balancer,replication,security}.md
+  - docs/reference/own_playbooks.md
   - &emergencies "{docs/emergencies.md,tests/support/emergencies.py}"
 modules-awx:
   - "{playbooks/awx.yml,execution-environment.yml,plugins/inventory/*,plugins/plugin_utils/_controller/awx.py}"
@@ -62,7 +63,7 @@ modules-maintenance:
 alerts:
   - roles/minio_prometheus/{files/collect.py,templates/alertmanager.yml.j2,templates/rules.yml.j2}
   - plugins/plugin_utils/_monitoring/prometheus.py
-  - "{tests/alerts/*,tests/support/collection/monitor.py,docs/monitoring.md}"
+  - "{tests/alerts/*,tests/support/collection/monitor.py,docs/reference/alert_messages.md}"
   - "{plugins/module_utils/_node/response_times.py,plugins/module_utils/_operations/slow_parts.py,tests/support/slowness.py}"
 clients: [tests/clients/*, "docs/{applications,notifications}.md"]
 sso: [tests/sso/*, docs/sign_on.md, plugins/module_utils/_resources/identity.py, "tests/support/{ldap,oidc}.py"]

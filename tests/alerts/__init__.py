@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Real faults, and the messages and tiles that the operator gets.
 
-A fault is a generator in one of the files *_faults.py, named after its row in docs/monitoring.md.
+A fault is a generator in one of the files *_faults.py, named after its row in docs/reference/alert_messages.md.
 It yields the words that its messages must have.
 """
 
@@ -13,9 +13,8 @@ import re
 
 from tests.support import ROOT
 
-_GUIDE = (
-    (ROOT / "docs/monitoring.md").read_text().partition("| fault | messages | held back |\n")[2]
-)
+_PAGE = (ROOT / "docs/reference/alert_messages.md").read_text()
+_GUIDE = _PAGE.partition("| fault | messages | held back |\n")[2]
 # For each fault, the alerts that send a message, and those that only fire.
 TABLE = {
     re.sub(r"\W+", "_", fault): [re.findall(r"`(\w+)`", cell) for cell in cells]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cause each fault of the table in docs/monitoring.md, and count the messages that the operator gets."""
+"""Cause each fault of the table in docs/reference/alert_messages.md, and count the messages that the operator gets."""
 
 from __future__ import annotations
 

@@ -15,6 +15,8 @@ def test_each_alert_is_caused_by_a_test_or_the_manual_says_why_not():
     alerts = {rule["alert"] for rule in rendered.rules() if "alert" in rule}
     caused = {alert for sent, held in TABLE.values() for alert in sent + held}
     excused = {
-        alert for alert in alerts if f"| `{alert}`, because" in repository.text("docs/untested.md")
+        alert
+        for alert in alerts
+        if f"| `{alert}`, because" in repository.text("docs/reference/untested.md")
     }
     assert alerts - excused == caused and TABLE.keys() <= FAULTS.keys()

@@ -30,6 +30,12 @@ GUIDES = [
     for path in repository.under("README.md", "CONTRIBUTING.md", "docs/")
     if path.endswith(".md") and path.count("/") < 2
 ]
+# The guides, and the pages of the reference that are written by hand.
+WRITTEN = GUIDES + [
+    path
+    for path in repository.under("docs/reference/", suffix=".md")
+    if "<!-- Written by" not in repository.text(path)
+]
 # The inventory paths that the guides may use. adopt.yml writes inventories/adopted, and docs/getting_started.md creates inventories/paris and inventory.
 INVENTORIES = (
     "inventory",
@@ -224,7 +230,7 @@ def test_markdown_parser_finds_more_than_50_shell_commands_in_the_guides() -> No
     assert sum(len(commands(repository.text(path))) for path in GUIDES) > 50
 
 
-@pytest.mark.parametrize("path", GUIDES)
+@pytest.mark.parametrize("path", WRITTEN)
 def test_commands_in_the_guides_use_only_existing_programs_options_and_files(path: str) -> None:
     agree(
         [
@@ -258,7 +264,7 @@ def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
         for path in repository.under("playbooks/", "roles/", "plugins/")
         if path.endswith((".md", ".yml", ".py", ".j2"))
     ]
-    agree(faults([*GUIDES, *messages], outside_secure_path))
+    agree(faults([*WRITTEN, *messages], outside_secure_path))
 
 
 @pytest.mark.parametrize(
@@ -280,7 +286,7 @@ def test_docs_checker_flags_a_command_outside_the_secure_path(line: str, is_foun
 
 def test_guide_commands_pass_the_bash_syntax_check() -> None:
     lines = [
-        re.sub(r"<[^<>|&]+>", "X", line) for path in GUIDES for line in code(repository.text(path))
+        re.sub(r"<[^<>|&]+>", "X", line) for path in WRITTEN for line in code(repository.text(path))
     ]
     done = subprocess.run(
         ["bash", "-n"], input="\n".join(lines), capture_output=True, text=True, check=False
@@ -402,7 +408,6 @@ ABOUT_BUILDS = {
     "docs/other_builds.md": "has all that differs",
     "docs/patches.md": "lists the faults that the patches fix in upstream's server",
     "docs/update.md": "starts from earlier servers",
-    "docs/untested.md": "lists the untested builds",
     "docs/README.md": "is the index",
     "CONTRIBUTING.md": "is not for operators",
 }
@@ -413,7 +418,7 @@ TEST_DIARY = re.compile(
     re.IGNORECASE,
 )
 ABOUT_TESTS = {
-    "docs/untested.md": "has the list",
+    "docs/known_issues.md": "has the summary",
     "docs/hosts.md": "says which distributions have run",
     "docs/other_builds.md": "warns beside the move to Silo",
     "docs/encryption.md": "warns beside the move to KES",
@@ -460,7 +465,8 @@ def test_guides_leave_what_is_not_tested_to_one_page() -> None:
         faults(
             [path for path in GUIDES if path not in ABOUT_TESTS],
             lambda text: [
-                f"{words!r} belongs in docs/untested.md" for words in TEST_DIARY.findall(text)
+                f"{words!r} belongs in docs/reference/untested.md"
+                for words in TEST_DIARY.findall(text)
             ],
         )
     )

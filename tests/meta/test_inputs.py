@@ -90,8 +90,11 @@ def test_record_was_committed_together_with_work():
 
 
 def test_manual_lists_exactly_the_extended_suites_that_have_not_passed():
-    listed = set(re.findall(r"`([\w-]+)`", repository.text("docs/untested.md"))) & EXTENDED.keys()
+    listed = (
+        set(re.findall(r"`([\w-]+)`", repository.text("docs/reference/untested.md")))
+        & EXTENDED.keys()
+    )
     passed = {name for name, entry in results.read().items() if entry["passed"]}
     assert listed == EXTENDED.keys() - passed, (
-        "update docs/untested.md, and the pages that claim it"
+        "update docs/reference/untested.md, and the pages that claim it"
     )

@@ -162,7 +162,7 @@ def test_tarball_has_every_page_that_its_messages_and_comments_name(
     named = {
         page for text in shipped.values() for page in re.findall(r"(?<![\w/])docs/[\w/]+\.md", text)
     }
-    assert "docs/releases.md" in named
+    assert "docs/other_builds.md" in named
     repository.agree(sorted(named - set(shipped)))
 
 

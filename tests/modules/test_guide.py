@@ -20,7 +20,7 @@ from tests.support.collection.playbooks import MASTER, play
 MC = sorted(
     {
         command
-        for guide in ROOT.glob("docs/*.md")
+        for guide in [*ROOT.glob("docs/*.md"), *ROOT.glob("docs/reference/*.md")]
         for command in re.findall(r"(?:`|^ *|/usr/local/bin/)mc ([^`\n]+)", guide.read_text(), re.M)
         if "oracle1" in command and "<" not in command and not re.match("admin trace|cp ", command)
     }
@@ -35,9 +35,9 @@ def test_minio_client_commands_in_the_documentation_succeed(server, command):
 
 @pytest.mark.nightly
 def test_examples_in_the_configuration_guide_run(server, tmp_path):
-    blocks = re.findall(
-        r"^```yaml\n(.*?)^```", (ROOT / "docs/configuration.md").read_text(), re.M | re.S
-    )
+    pages = ("docs/configuration.md", "docs/reference/own_playbooks.md")
+    guide = "".join((ROOT / page).read_text() for page in pages)
+    blocks = re.findall(r"^```yaml\n(.*?)^```", guide, re.M | re.S)
     loaded = list(map(yaml.safe_load, blocks))
     examples = [block for block in loaded if isinstance(block, list)]
     parts = {

@@ -167,7 +167,8 @@ def _make(
         offered = options.source == "build" and arch in entry.downloads
         raise ReleaseError(
             f"{error}. To skip the build, {'set minio_release_source: download, or ' * offered}"
-            "name a binary in minio_release_files (docs/releases.md, 'Use binaries that you have')"
+            "name a binary in minio_release_files "
+            "(docs/other_builds.md#use-binaries-that-you-have)"
         ) from error
     names = [Path(path).stem for path in entry.build.patches]
     return binary, {"go_version": go.version, **({"corrections": names} if names else {})}

@@ -115,8 +115,8 @@ def _failure(what: str, output: str, environment: dict[str, str], cache: Path) -
     if _NETWORK.search(output) or _GONE.search(output):
         return BuildError(
             f"{what}: the modules cannot be fetched (GOPROXY={proxy}): {tail(output, 3)}. Set "
-            "GOPROXY to a mirror that has them, or to your own copy (docs/releases.md, 'Keep the "
-            "sources')"
+            "GOPROXY to a mirror that has them, or to your own copy "
+            "(docs/other_builds.md#keep-the-sources)"
         )
     return BuildError(f"{what} failed: {tail(output, 12)}. Correct the cause")
 

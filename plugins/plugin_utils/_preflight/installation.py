@@ -61,7 +61,7 @@ def check_changed_defaults(cluster: Cluster, found: Findings) -> None:
         found.problems.append(
             "collection 0.1.0 installed this cluster, and defaults have changed since. To keep "
             f"clients working, add these lines to group_vars/all: {'; '.join(lines)} "
-            "(docs/update_0_1.md lists the alternatives)"
+            "(docs/reference/old_updates.md#from-010 lists the alternatives)"
         )
 
 

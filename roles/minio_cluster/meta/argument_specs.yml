@@ -216,7 +216,7 @@ argument_specs:
         description:
           - Whether traffic between the hosts goes through a WireGuard VPN. Clients do not use it.
           - UDP port O(minio_vpn_port) must be open between the hosts.
-          - After you set it back to V(false), the tunnel stays up until you stop C(wg-quick@minio) (docs/vpn.md).
+          - After you set it back to V(false), the tunnel stays up until you stop C(wg-quick@minio) (docs/firewall.md).
         type: bool
         default: false
       minio_vpn_port:

@@ -27,7 +27,7 @@ minio_server_change_log_mib: 300
 # Days for which a drive keeps set-aside data and leftovers (docs/rare_failures.md).
 minio_server_set_aside_days: 7
 
-# --- Binaries (docs/releases.md) ---------------------------------------------------------------------------------------
+# --- Binaries (docs/other_builds.md) -----------------------------------------------------------------------------------
 
 # How to get the MinIO binaries: `build`, `download`, `file` (from minio_release_files), or `auto` (your file if you give one, else a download, else a build).
 minio_release_source: auto

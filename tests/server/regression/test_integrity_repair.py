@@ -154,7 +154,7 @@ def test_hot_swapped_drive_lets_the_cluster_start_with_one_node_down(
 @pytest.mark.nightly
 @pytest.mark.extended
 def test_restart_of_unpatched_minio_restores_pool_metadata_on_a_hot_swapped_drive(tmp_path) -> None:
-    """docs/other_builds.md recommends this workaround for the bug DATA-28 in docs/patches.md."""
+    """docs/reference/build_differences.md recommends this workaround for the bug DATA-28."""
     with Nodes(tmp_path, executable=unpatched()) as nodes:
         hot_swap_drive_of_node_3(nodes)
         nodes.heal()

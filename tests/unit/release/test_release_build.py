@@ -210,6 +210,6 @@ def test_error_for_missing_sources_names_only_ways_that_exist(
     remove(tmp_path / "proxy")
     options.source = "build"
     downloads = {NATIVE: Download(("http://127.0.0.1:9/minio",), "0" * 64)} if has_download else {}
-    with pytest.raises(ReleaseError, match="Keep the sources.*minio_release_files") as error:
+    with pytest.raises(ReleaseError, match="#keep-the-sources.*minio_release_files") as error:
         ensure(dataclasses.replace(tiny, downloads=downloads), NATIVE, options)
     assert ("minio_release_source: download" in str(error.value)) is has_download

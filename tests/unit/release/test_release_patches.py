@@ -383,6 +383,6 @@ def test_applying_the_stored_diff_file_reproduces_the_patched_source_code(tmp_pa
 def test_release_guide_lists_each_data_loss_bug_with_the_patch_that_fixes_it(role):
     found = map(patches.read, patch_sets.sets(DEFAULT)["all"].files)
     closed_by = {name: patch.name for patch in found for name in patch.closes}
-    manual = (ROOT / "docs/patches.md").read_text()
+    manual = (ROOT / "docs/reference/data_faults.md").read_text()
     for fault in role["releases"]["integrity_faults"]:
         assert f"| {fault['id']} | {fault['title']} | `{closed_by[fault['id']]}` |" in manual

@@ -226,8 +226,8 @@ def test_preflight_does_not_print_security_advisories_that_the_user_accepted(pla
 
 
 def examples() -> dict[str, dict]:
-    """Return the first YAML block under each heading of the two pages on releases."""
-    text = "".join((ROOT / f"docs/{page}.md").read_text() for page in ("releases", "other_builds"))
+    """Return the first YAML block under each heading of the page on builds."""
+    text = (ROOT / "docs/other_builds.md").read_text()
     parts = re.split(r"^##+ (.+)$", text, flags=re.MULTILINE)[1:]
     return {
         title: block.group(1)

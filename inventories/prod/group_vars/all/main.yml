@@ -64,7 +64,7 @@ minio_server_manage_hosts_file: true
 minio_preflight_resources: fail
 
 # --- Server ----------------------------------------------------------------------------------------------------------
-# A release from the catalogue (docs/releases.md). Preflight lists its unpatched security advisories.
+# A release from the catalogue (docs/other_builds.md). Preflight lists its unpatched security advisories.
 minio_release: RELEASE.2026-02-12T20-18-48Z
 
 # Additional MINIO_* environment variables for all nodes. If a setting has its own role variable, use that variable instead.
