@@ -59,7 +59,7 @@ server-race: lab  ## Build build/minio-race, the patched server with Go's race d
 molecule: $(if $(filter default images rocky% ubuntu%,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
 	@$(RUN) python -m tests.run molecule-$(SCENARIO)
 
-resilience: lab  ## Measure the client impact of faults and maintenance for docs/resilience.md (hours; resumable)
+resilience: lab  ## Measure the client impact of faults and maintenance for docs/reference/downtime.md (hours; resumable)
 	@$(RUN) python lab/lab.py up resilience tests/resilience/lab.json
 	@export $(RUN); python -m tests.resilience --lab resilience --converge --repeat 5 --resume; failed=$$?; \
 	python lab/lab.py down resilience; TOPOLOGY_REPORT=docs/resilience.json molecule test -s topology || failed=1; \

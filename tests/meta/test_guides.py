@@ -341,7 +341,7 @@ def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
             "README.md", "docs/", "inventories/", "playbooks/", "roles/", "plugins/"
         )
         if path.endswith((".md", ".yml", ".py"))
-        and path not in ("docs/resilience.md", "plugins/module_utils/_report/panels.py")
+        and path not in ("docs/reference/downtime.md", "plugins/module_utils/_report/panels.py")
     ]
     agree(faults(texts, unknown))
     panels = repository.text("plugins/module_utils/_report/panels.py")

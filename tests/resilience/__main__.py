@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Inject faults into a test cluster, measure their effect on clients, and update the tables in docs/resilience.md.
+"""Inject faults into a test cluster, measure their effect on clients, and update the tables in docs/reference/downtime.md.
 
     python -m tests.resilience --lab NAME [--rows control,kill] [--modes plain,retries] [--repeat 5]
 

@@ -143,8 +143,8 @@ def table(document: dict[str, Any]) -> str:
 
 
 def render(path: Path) -> None:
-    """Write the fault table into the page resilience.md beside the results file, if there is one."""
-    page, text = path.with_name("resilience.md"), table(read(path))
+    """Write the fault table into reference/downtime.md beside the results file, if there is one."""
+    page, text = path.parent / "reference/downtime.md", table(read(path))
     if page.exists():
         page.write_text(
             WRITTEN.sub(lambda found: f"{found[1]}\n{text}\n{found[2]}", page.read_text())

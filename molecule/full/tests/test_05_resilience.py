@@ -1,4 +1,4 @@
-"""Upgrade MinIO while clients write, and inject some of the faults that docs/resilience.md lists."""
+"""Upgrade MinIO while clients write, and inject some of the faults that docs/reference/downtime.md lists."""
 
 from __future__ import annotations
 

@@ -87,7 +87,7 @@ def ballast(nodes: list[str], mebibytes: int) -> Iterator[None]:
 def kept(load: Load, name: str | None = None) -> None:
     """Assert that no data was lost and that at most two requests failed.
 
-    If `name` is given, also save the measurements for that row of docs/resilience.md. They go to
+    If `name` is given, also save the measurements for that row of docs/reference/downtime.md. They go to
     the file $TOPOLOGY_REPORT (default: build/reports/topology.json).
     """
     report = load.report()

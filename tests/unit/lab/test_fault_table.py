@@ -1,4 +1,4 @@
-"""Tests for the code that generates the table of failure scenarios and their measured effects in docs/resilience.md."""
+"""Tests for the code that generates the table of failure scenarios and their measured effects in docs/reference/downtime.md."""
 
 from __future__ import annotations
 
@@ -37,4 +37,7 @@ def test_fault_table_names_builds_and_runs_and_keeps_faults_and_layouts_apart() 
 
 
 def test_manual_shows_the_stored_measurements() -> None:
-    assert table(read(ROOT / "docs/resilience.json")) in (ROOT / "docs/resilience.md").read_text()
+    assert (
+        table(read(ROOT / "docs/resilience.json"))
+        in (ROOT / "docs/reference/downtime.md").read_text()
+    )
