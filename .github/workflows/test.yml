@@ -17,8 +17,6 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0  # A test reads the links of earlier releases.
       # Cache the MinIO binaries, and the Go files for building tests/server/checker.
       - uses: actions/cache@v5
         with:

@@ -90,6 +90,8 @@ def released(commit: str, pattern: str) -> set[str]:
     return set(subprocess.check_output(command, cwd=repository.ROOT, text=True).splitlines())
 
 
+# `make test` also runs in a clone without the history.
+@pytest.mark.nightly
 @pytest.mark.parametrize("commit", COMMITS.values(), ids=list(COMMITS))
 def test_pages_and_anchors_that_a_release_names_still_exist(commit: str) -> None:
     """Hosts keep their messages and runbook until the update. Leave a page "# Moved: ..." or a heading behind."""
@@ -105,6 +107,7 @@ def test_pages_and_anchors_that_a_release_names_still_exist(commit: str) -> None
 
 
 # The alerts of 0.1.0 link to no page of the manual.
+@pytest.mark.nightly
 @pytest.mark.parametrize("version", [version for version in COMMITS if version != "0.1.0"])
 def test_alerts_of_a_release_still_have_their_section(version: str) -> None:
     calls = released(COMMITS[version], r"alert\('[A-Z]\w+")

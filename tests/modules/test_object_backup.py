@@ -200,6 +200,43 @@ def test_damaged_small_copy_is_repaired(backup: Backup) -> None:
 
 
 @pytest.mark.nightly
+def test_failed_repair_says_what_it_has_repaired_and_that_both_copies_are_damaged(
+    backup: Backup,
+) -> None:
+    backup.configure()
+    for key in ("one", "both"):
+        backup.put(key, os.urandom(1 << 20))
+        rot(backup.site, key)
+    rot(backup.cluster, "both")
+    said = backup.step("compare", read="/", keep="primary")
+    assert re.search(
+        f"both .*copy is damaged, too.*upload the object again.*repaired: {NAME}/one", said
+    )
+
+
+@pytest.mark.nightly
+def test_comparison_names_expired_keys_and_folder_markers_that_would_come_back(
+    backup: Backup,
+) -> None:
+    backup.configure()
+    backup.put("old", x_minio_source_mtime="2020-01-01T00:00:00Z")
+    backup.put("dir/", b"")
+    must(backup.cluster.delete(1, f"/{NAME}/dir/"))
+    backup.configure(lifecycle=[{"id": "old", "expire_days": 30}])
+    until(
+        "the expiry",
+        lambda: (
+            backup.cluster.get(1, f"/{NAME}/old").status == 404
+            and len(version_ids(backup.cluster, f"/{NAME}")) == 2
+        ),
+        90,
+    )
+    said = backup.step("compare")
+    assert f"without their lifecycle rule: {NAME}/old" in said
+    assert f"folder markers are only on a replica, and would come back: {NAME}/dir/" in said
+
+
+@pytest.mark.nightly
 def test_damage_outside_the_sample_is_found_by_a_full_read(backup: Backup, monkeypatch) -> None:
     monkeypatch.setattr(reading.Sample, "offer", lambda *_arguments: None)
     backup.configure()

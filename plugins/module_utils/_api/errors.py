@@ -16,7 +16,10 @@ class Problem(Exception):
 
     subject: the object, for example "bucket logs".
     attempt: a phrase that follows "cannot", for example "set the lifecycle".
+    changed: whether a part of the work has taken effect.
     """
+
+    changed = False
 
     def __init__(self, reason: str, subject: str = "", attempt: str = "") -> None:
         super().__init__(reason)

@@ -85,7 +85,7 @@ def perform(
             changed, value = step.act()
     except Problem as problem:
         problem.subject = problem.subject or kind
-        module.fail_json(msg=str(problem))
+        module.fail_json(msg=str(problem), changed=problem.changed)
     for warning in step.warnings:
         module.warn(warning)
     result = {"changed": changed, kind: value, "requests": client.requests}

@@ -476,7 +476,7 @@ def _drives_step(client: Client, params: Mapping[str, Any]) -> Step:
             if left:
                 raise Problem(
                     f"objects that could not be rebuilt: {'; '.join(_problems(left))}. "
-                    + advice(_problems(left)),
+                    + f"{advice(_problems(left))} verify.yml names any further losses.",
                     attempt="heal the drives",
                 )
         return False, value(seen)

@@ -12,6 +12,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 SHOWN = 10
+MARKER = "which is served again without its delete marker"
+# mc first reads the metadata, which fails if the drives have different null versions.
+WITHOUT_MC = "; if mc cannot read it, use `aws s3api delete-object --version-id null`"
 # A problem of the module heal, for a version without read quorum.
 UNREADABLE = re.compile(
     r"([^.].*?)(?: \(version (\S+)\))?: Storage resources are insufficient for the read"
@@ -33,7 +36,9 @@ def unreadable(path: str, version: str) -> str:
     return (
         f"{path} (too few drives have it: bring it back from its replica with {retrieve(path)}, "
         "or delete it on a node "
-        f"with `sudo /usr/local/bin/mc rm {option}{shlex.quote(f'oracle1/{path}')}`)"
+        f"with `sudo /usr/local/bin/mc rm {option}{shlex.quote(f'oracle1/{path}')}`"
+        + (WITHOUT_MC if version == "null" else "")
+        + ")"
     )
 
 
@@ -56,7 +61,7 @@ def not_rebuilt(host: str, drives: Sequence[Mapping[str, Any]] | None) -> list[s
     for drive in drives or ():
         shown = drive["versions"][:SHOWN]
         names = "; ".join(
-            f"{path}, {'delete marker' if item.get('marker') else 'version'} {item['version']} "
+            f"{path}, {MARKER if item.get('marker') else 'version'} {item['version']} "
             f"({retrieve(path)})"
             for item in shown
             for path in [f"{item['bucket']}/{item['object']}"]

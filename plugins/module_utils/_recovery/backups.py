@@ -22,6 +22,8 @@ from .sites import Manifest, present, reach
 
 # Number of versions that a failed retrieve names.
 NAMED = 200
+REPAIR = "run compare.yml with minio_recovery_read=/ and minio_recovery_keep=primary"
+UNREPAIRED = "if this cluster cannot read such a version either, upload the object again"
 
 
 def _targets(client: Client, manifest: Manifest) -> list[tuple[str, Mapping[str, Any]]]:
@@ -67,6 +69,12 @@ def _to_read(params: Mapping[str, Any], known: Collection[str]) -> dict[str, str
     return {name: path} if name else {}
 
 
+def _failed(text: str, changed: bool, subject: str = "") -> Problem:
+    problem = Problem(text, subject)
+    problem.changed = changed
+    return problem
+
+
 def _settle(copies: Copies, lines: Lines) -> Iterator[str]:
     """Make the replica serve what the primary serves, where the primary has undone a change."""
     for conflict in copies.conflicts(lines):
@@ -107,8 +115,7 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
     if found.unreadable:
         problems.append(
             f"the replica cannot read {found.unreadable.count} of {found.read} versions that were "
-            f"read: {found.unreadable}. Remedy: run compare.yml with minio_recovery_read=/ and "
-            "minio_recovery_keep=primary"
+            f"read: {found.unreadable}. Remedy: {UNREPAIRED if repairs else REPAIR}"
         )
     if found.unversioned:
         problems.append(
@@ -117,13 +124,17 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
             "or leave these keys out with the rule's prefix"
         )
     if problems:
-        raise Problem(". ".join(problems), subject="replicas")
+        if found.repaired:
+            problems.append(f"{found.repaired.count} versions were repaired: {found.repaired}")
+        raise _failed(". ".join(problems), bool(changes or found.repaired), "replicas")
     others = [name for name in sites.buckets(client) if name not in names]
     verdict = "have all that the rules select" if found.left_out else "are complete"
     remarks = {
         "versions were repaired": found.repaired,
         "keys are left out by the rules, and would not come back as they are": found.left_out,
         "keys are only on a replica, and a restore would bring them back": found.extra,
+        "folder markers are only on a replica, and would come back": found.folders,
+        "keys have expired here, and would come back without their lifecycle rule": found.expired,
         "keys have SSE-C. They cannot be read, and only rebuild.yml brings them back": found.sealed,
     }
     report = [
@@ -216,11 +227,15 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
             errors.append(f"{name} is unfinished: {problem}. Run retrieve.yml again")
         filled.add(name)
     report = _report(result, client.is_read_only)
+    if any(" is unfinished: " in error for error in errors):
+        report = []  # Only a finished bucket is counted.
     if result.failed:
         named = some(result.failed.names, result.failed.count, NAMED)
-        errors.append(f"These {result.failed.count} have not: {named}")
+        what = "have not" if report else "versions have not come back"
+        errors.append(f"These {result.failed.count} {what}: {named}")
     if errors:
-        raise Problem(" ".join([*report, ". ".join(errors)]))
+        begun = bool(result.keys) and not client.is_read_only
+        raise _failed(" ".join([*report, ". ".join(errors)]), begun)
     if not (result.versions or result.left_out or result.expired):
         report = ["This cluster has all these versions. rewind.yml makes an older one current."]
         if any(step.read is None for step in steps):

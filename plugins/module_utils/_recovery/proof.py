@@ -32,6 +32,8 @@ class Findings:
     # These do not fail a comparison.
     left_out: Tally = field(default_factory=Tally)
     extra: Tally = field(default_factory=Tally)
+    folders: Tally = field(default_factory=Tally)
+    expired: Tally = field(default_factory=Tally)
     sealed: Tally = field(default_factory=Tally)
     beyond_repair: Tally = field(default_factory=Tally)
     repaired: Tally = field(default_factory=Tally)
@@ -54,7 +56,9 @@ class Restorable(Replicated):
 
     def is_suspect(self, ours: list[Version], theirs: list[Version]) -> bool:
         if not ours and served(theirs):
-            self._findings.extra.add(self._name(theirs[0]))
+            is_folder = theirs[0].key.endswith("/") and not theirs[0].size
+            tally = self._findings.folders if is_folder else self._findings.extra
+            tally.add(self._name(theirs[0]))
         if any(item.labels and item.labels.customer_key for item in ours):
             self._findings.sealed.add(self._name(ours[0]))
         differs = super().is_suspect(ours, theirs)
@@ -99,6 +103,7 @@ class Restorable(Replicated):
             return found
         newest = ours[0]
         if self.has_expired(newest, ours, theirs):
+            self._findings.expired.add(self._name(newest))
             return []
         if self.is_due(newest) and newest.marker:
             detail = "the replica serves this deleted key"
@@ -147,6 +152,8 @@ class Restorable(Replicated):
                 reason = "" if copy.marker else damage(self.target, copy)
             except (NotPossible, Rejected, Unreachable) as problem:
                 reason = f"its repair has failed: {problem}"
+                if own := damage(impatient(self.source), version):
+                    reason = f"this cluster's copy is damaged, too: {own}"
         if reason:
             self._findings.unreadable.add(f"{name}: {reason}")
         else:

@@ -231,6 +231,8 @@ class Retrieval:
                 lonely = None
         now = primary.history(loss.key)
         missing = {item.id for item in loss.versions} - {item.id for item in now}
+        # A version that is new in the listing has arrived, if not by this copy then by the job's.
+        errors = {one: why for one, why in errors.items() if one in missing or one in listed}
         if not self._expiry.covers(loss.key):
             errors = dict.fromkeys(missing, "the cluster does not list it after the copy") | errors
         if loss.theirs[0].id in errors and served(now) not in ("", loss.theirs[0].id):

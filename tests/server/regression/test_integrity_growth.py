@@ -9,11 +9,12 @@ import contextlib
 import json
 import os
 import shutil
+import time
 from collections.abc import Iterator
 
 import pytest
 
-from tests.support.drives import empty, mounted
+from tests.support.drives import empty, missed, mounted
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes, takes_writes
 from tests.support.s3 import VERSIONING, must
@@ -174,3 +175,41 @@ def test_heal_of_a_new_drive_names_what_it_lost_until_that_is_back(nodes: Nodes)
     must(nodes.delete(2, key, versionId=first))
     must(nodes.delete(2, versioned))
     assert eventually(lambda: not lost() and not nodes.file(1, ".minio.sys/lost-versions").exists())
+
+
+@fixed_by("replacement-names-losses", own=True, **OLD)
+def test_old_drive_saves_a_version_whose_other_shard_is_on_a_full_drive(nodes: Nodes) -> None:
+    key, body = f"{nodes.bucket()}/key", os.urandom(300_000)
+    must(nodes.put(1, key, body))
+    nodes.await_repairs()
+    shutil.rmtree(nodes.file(3, key))
+    with first_pool_full(nodes):
+        nodes.stop(1)
+        with mounted(nodes.drive(1), "-ttmpfs", "-osize=48m", "tmpfs"):
+            nodes.start(1, wait=False)
+            until("the heal", lambda: not nodes.file(2, f"{key}/xl.meta").exists(), 150)
+            time.sleep(6)  # A full drive looks for set-aside data every two seconds.
+            nodes.stop(1)
+        nodes.start(1, wait=False)
+        until("the node", lambda: takes_writes(nodes.url(1)))
+        time.sleep(6)
+        # Putting the shard back needs a little room.
+        nodes.file(2, ".minio.sys/ballast").unlink()
+        assert eventually(lambda: nodes.get(2, key).body == body, 60)
+
+
+@fixed_by("pool-changes-resume", pools=2, **OLD)
+def test_key_without_quorum_fails_a_decommission_and_can_be_overwritten(nodes: Nodes) -> None:
+    key, *_others = in_first_pool(nodes, nodes.bucket())
+    nodes.await_repairs()
+    with missed(nodes, key, 3):
+        must(nodes.put(1, key, b"newer"))
+    (nodes.file(1, key) / "xl.meta").unlink()
+    until("the decommission", lambda: order(nodes, "decommission") == 200)
+    until("its end", lambda: is_(nodes, "failed") or is_(nodes, "complete"))
+    assert is_(nodes, "failed") and f"cannot move {key[1:]}" in nodes.log(1)
+    must(nodes.put(2, key, b"newest"))
+    assert nodes.get(3, key).body == b"newest"
+    assert order(nodes, "decommission") == 200
+    assert eventually(lambda: is_(nodes, "complete"), 60)
+    assert nodes.get(3, key).body == b"newest"

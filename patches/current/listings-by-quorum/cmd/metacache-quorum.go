@@ -82,6 +82,8 @@ func (er *erasureObjects) listByQuorum(ctx context.Context, askDisks string, lat
 			stop()
 		} else if entry != nil {
 			opts.agreed(*entry)
+		} else if opts.unreadable != nil && 2*found > len(disks) && first.isObject() {
+			opts.unreadable(*first)
 		}
 	}
 

@@ -13,6 +13,9 @@ import (
 
 // choosePool returns the pool for any write of data: that of the key while it has room, else another one.
 func (z *erasureServerPools) choosePool(ctx context.Context, bucket, object string, size int64, locked bool) (int, error) {
+	if pool := z.leavingPoolWithoutQuorum(ctx, bucket, object, locked); pool >= 0 {
+		return pool, nil
+	}
 	found, _, err := z.getPoolInfoExistingWithOpts(ctx, bucket, object, ObjectOptions{NoLock: locked, SkipDecommissioned: true, SkipRebalancing: true})
 	if err != nil && !isErrObjectNotFound(err) {
 		return -1, err

@@ -144,3 +144,19 @@ func inOwnPools(host string, drives []madmin.Disk) (placed []madmin.Disk) {
 	}
 	return placed
 }
+
+// leavingPoolWithoutQuorum returns a pool that takes no new objects, but whose drives disagree on this key, or -1.
+// A write elsewhere could not be read, because those copies may be newer.
+func (z *erasureServerPools) leavingPoolWithoutQuorum(ctx context.Context, bucket, object string, locked bool) int {
+	for pool, sets := range z.serverPools {
+		if isMinioMetaBucketName(bucket) || !z.IsSuspended(pool) && !z.IsPoolRebalancing(pool) {
+			continue
+		}
+		set := sets.getHashedSet(object)
+		_, err := set.GetObjectInfo(ctx, bucket, object, ObjectOptions{NoLock: locked, NoAuditLog: true})
+		if isErrReadQuorum(err) && !slices.Contains(getDiskInfos(ctx, set.getDisks()...), nil) {
+			return pool
+		}
+	}
+	return -1
+}

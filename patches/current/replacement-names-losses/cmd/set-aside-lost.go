@@ -13,6 +13,7 @@ import (
 	"encoding/json"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 )
 
@@ -21,6 +22,8 @@ const (
 	lostVersionsFile = "lost-versions"
 	// A request checks the versions until it has found this many.
 	lostVersionsListed = 100
+	// A full drive keeps a copy with this reason, because the old drive may still come back.
+	lostWithDrive = "too few drives have it, and one of the others is new"
 )
 
 var lostVersionsReview sync.Mutex
@@ -39,24 +42,25 @@ type lostVersions struct {
 	Versions []lostVersion `json:"versions"`
 }
 
-// noteLoss comes before a copy is set aside, because a full drive does not keep that. It fails for a
+// noteLoss comes before a copy is set aside, and says whether a new drive lacks it. It fails for a
 // drive that has no format yet. It reads the drives' files, since their caches show the old drive for a while.
-func (c versionCopies) noteLoss(ctx context.Context, fi FileInfo, lacking []StorageAPI) error {
+func (c versionCopies) noteLoss(ctx context.Context, fi FileInfo, lacking []StorageAPI) (noted bool, _ error) {
 	if isMinioMetaBucketName(c.bucket) {
-		return nil
+		return false, nil
 	}
 	line, _ := json.Marshal(lostVersion{c.bucket, decodeDirObject(c.object), c.version, fi.Deleted})
 	for _, drive := range lacking {
 		if _, err := drive.StatInfoFile(ctx, minioMetaBucket, formatConfigFile, false); err != nil {
-			return errDiskNotFound
+			return false, errDiskNotFound
 		}
 		if tracker, err := loadHealingTracker(ctx, drive); isAbsence(err) || err == nil && tracker.Finished {
 			continue
 		}
 		// The line begins anew, in case a crash has cut the last one.
 		healingLogIf(ctx, drive.AppendFile(ctx, minioMetaBucket, lostVersionsFile, slices.Concat([]byte("\n"), line)))
+		noted = true
 	}
-	return nil
+	return noted, nil
 }
 
 // stillLost is false if the version has come back, or its bucket was deleted. Without an answer it is true.
@@ -122,4 +126,12 @@ func localLostVersions(ctx context.Context, api ObjectLayer) []lostVersions {
 		}
 	}
 	return all
+}
+
+// borrowRoomToSetAside lets a full drive take the record and the directories of a set-aside copy.
+func (s *xlStorage) borrowRoomToSetAside(volume, name string) (takeBack func()) {
+	if volume != minioMetaBucket || !strings.HasPrefix(name, setAsideDir+SlashSeparator) {
+		return func() {}
+	}
+	return s.borrowRoom(leaveHalf)
 }

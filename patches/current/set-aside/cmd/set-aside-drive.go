@@ -96,7 +96,7 @@ func setAsideDays() int {
 }
 
 // expireSetAside removes the entries of dir that are too old, and the oldest while full says so.
-// Locked copies stay.
+// Locked copies stay, and until their age those that a replaced drive could complete.
 func expireSetAside(dir string, now time.Time, full func() bool) (kept, removed int) {
 	oldest := now.UTC().AddDate(0, 0, -setAsideDays())
 	entries, _ := os.ReadDir(dir)
@@ -111,7 +111,7 @@ func expireSetAside(dir string, now time.Time, full func() bool) (kept, removed 
 		if info.ModTime().After(oldest) && !full() {
 			break
 		}
-		if entry := pathJoin(dir, info.Name()); !mayHoldLockedCopy(entry) && os.RemoveAll(entry) == nil {
+		if entry := pathJoin(dir, info.Name()); !mayHoldLockedCopy(entry, info.ModTime().After(oldest)) && os.RemoveAll(entry) == nil {
 			removed++
 		}
 	}

@@ -74,7 +74,7 @@ func (s *xlStorage) keepData(record asideRecord) error {
 }
 
 // mayHoldLockedCopy says whether the set-aside directory of a key must not expire yet.
-func mayHoldLockedCopy(dir string) bool {
+func mayHoldLockedCopy(dir string, young bool) bool {
 	files, err := os.ReadDir(dir)
 	return err != nil && !isSysErrNotDir(err) || slices.ContainsFunc(files, func(file os.DirEntry) bool {
 		if file.IsDir() {
@@ -85,6 +85,6 @@ func mayHoldLockedCopy(dir string) bool {
 		if json.Unmarshal(content, &record) == nil {
 			record.fi.UnmarshalMsg(record.FileInfo)
 		}
-		return err != nil || isLocked(record.fi)
+		return err != nil || isLocked(record.fi) || young && record.Reason == lostWithDrive
 	})
 }

@@ -173,7 +173,7 @@ func (c versionCopies) moveAside(ctx context.Context, i int, area, reason, inUse
 	switch {
 	case err == nil:
 		healingLogEvent(ctx, "%s is set aside in %s/%s/%s: %s", c, disk, minioMetaBucket, dir, reason)
-	case !isLocked(fi) && (errors.Is(err, errDiskFull) || strings.Contains(err.Error(), "no space left")):
+	case !isLocked(fi) && reason != lostWithDrive && (errors.Is(err, errDiskFull) || strings.Contains(err.Error(), "no space left")):
 		healingLogEvent(ctx, "%s cannot be set aside and is deleted, because %s is full: %s", c, disk, reason)
 	default:
 		return fmt.Errorf("%s cannot be set aside on %s: %v", c, disk, err)
@@ -229,7 +229,7 @@ func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, 
 	if silent := slices.IndexFunc(c.errs, isSilence); silent >= 0 {
 		return c.errs[silent]
 	}
-	deleted, unnoted := make(map[writeID]bool), make(map[writeID]error)
+	deleted, noted, unnoted := make(map[writeID]bool), make(map[writeID]bool), make(map[writeID]error)
 	freeID := mustGetUUID()
 	return c.each(ctx, func(ctx context.Context, i int) error {
 		fi := c.metas[i]
@@ -242,11 +242,14 @@ func (er erasureObjects) setAside(ctx context.Context, bucket, object, version, 
 				deleted[id], _ = deletedWithTree(ctx, holders, lacking, bucket, object, fi)
 			}
 			if !deleted[id] {
-				unnoted[id] = c.noteLoss(ctx, fi, lacking)
+				noted[id], unnoted[id] = c.noteLoss(ctx, fi, lacking)
 			}
 		}
 		if unnoted[id] != nil {
 			return unnoted[id]
+		}
+		if noted[id] {
+			return c.moveAside(ctx, i, setAsideDir, lostWithDrive, "")
 		}
 		if !deleted[id] || isLocked(fi) {
 			return c.moveAside(ctx, i, setAsideDir, reason, "")

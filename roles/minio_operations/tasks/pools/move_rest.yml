@@ -16,5 +16,6 @@
     quiet: true
     fail_msg: >-
       Pool {{ minio_topology_pool }} was decommissioned twice, but is still not empty: {{ __minio_topology_remains.text }}.
-      Do not remove the pool. Stop the clients that still write, and run decommission.yml again.
+      Do not remove the pool. If verify.yml names these objects as unreadable, bring them back or delete them, as it says.
+      Otherwise stop the clients that still write. Then run decommission.yml again.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
