@@ -14,3 +14,4 @@ bugfixes:
   - expand.yml - a stopped or failed decommission no longer blocks a new pool. ``-e minio_topology_stop=true`` stops a running move first.
   - remove_pool.yml - fails instead of changing the default parity together with the first pool. Set ``minio_server_parity`` as the error says.
   - rebalance.yml - fails while a pool is decommissioned or stopped, because the rebalance could leave no pool for new objects.
+  - server - a decommission fails if it leaves objects that cannot be read. A full drive keeps the shards that a replaced drive could still complete.

@@ -220,7 +220,8 @@ def test_comparison_names_expired_keys_and_folder_markers_that_would_come_back(
 ) -> None:
     backup.configure()
     backup.put("old", x_minio_source_mtime="2020-01-01T00:00:00Z")
-    backup.put("dir/", b"")
+    must(backup.cluster.put(1, f"/{NAME}/dir/", b""))
+    until("its copy", lambda: backup.site.get(1, f"/{NAME}/dir/").status == 200)
     must(backup.cluster.delete(1, f"/{NAME}/dir/"))
     backup.configure(lifecycle=[{"id": "old", "expire_days": 30}])
     until(
@@ -273,6 +274,22 @@ def test_restore_continues_past_damage_and_counts_what_has_arrived(
     assert {backup.cluster.get(1, f"/{NAME}/{key}").body for key in ("held", "sound")} == {b"good"}
     assert not json.loads(backup.cluster.get(1, "/minio/admin/v3/list-jobs").body)["jobs"]
     assert re.search("0 versions came back.*These 1 have not", backup.step("retrieve", path="/"))
+
+
+@pytest.mark.nightly
+def test_repair_does_not_bury_a_version_that_the_cluster_lacks(backup: Backup) -> None:
+    backup.configure()
+    backup.put("key", b"old")
+    newest = backup.put("key", b"new")
+    must(backup.cluster.delete(1, f"/{NAME}/key", versionId=newest))
+    assert "run retrieve.yml" in backup.step("compare", read="/", keep="primary")
+    backup.lose_cluster()
+    backup.configure()
+    backup.step("retrieve", path="/")
+    # As after a restore that had no room for the newest version.
+    must(backup.cluster.delete(1, f"/{NAME}/key", versionId=newest))
+    assert "run retrieve.yml" in backup.step("compare", keep="primary")
+    assert backup.site.get(1, f"/{NAME}/key").body == b"new"
 
 
 @pytest.mark.nightly

@@ -443,7 +443,8 @@ def beginning(body: bytes) -> str:
 
 def _no_answer(endpoint: Endpoint, error: Exception, attempt: str) -> Unreachable | Untrusted:
     where = f"{endpoint.written}: {type(error).__name__}: {error}"
-    if isinstance(error, urllib3.exceptions.SSLError):
+    # A server that rejects an upload closes the connection, which is no fault of its certificate.
+    if isinstance(error, urllib3.exceptions.SSLError) and "EOF occurred" not in str(error):
         return Untrusted(
             "TLS certificate verification failed (set ca_path to the CA that signed the "
             f"certificate): {where}",

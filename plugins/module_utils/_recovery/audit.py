@@ -17,8 +17,8 @@ from .conflicts import Copies
 from .expiry import Expiry
 
 REMEDIES = {
-    "current": "after an undo, run compare.yml with minio_recovery_keep=primary, and after writes "
-    "on the replica, rebuild.yml",
+    "current": "if this cluster has lost the newer version, run retrieve.yml; after an undo, "
+    "compare.yml with minio_recovery_keep=primary; after writes on the replica, rebuild.yml",
     "null": "a replica keeps its first null version of a key, so copy such an object onto itself, "
     "and delete its null version",
     "unreadable": "retrieve.yml replaces a key that this cluster cannot read",

@@ -81,6 +81,9 @@ def _settle(copies: Copies, lines: Lines) -> Iterator[str]:
         # A write on the replica may be from a failover.
         if not conflict.primary or served(conflict.primary) != served(conflict.last):
             continue
+        # After a restore, the newer version is one that has not come back.
+        if copies.primary.status(conflict.primary[0]) == "REPLICA":
+            continue
         if conflict.primary[0].marker and conflict.primary[0].id == "null":
             copies.standby.client.object("DELETE", copies.standby.name, conflict.key)
         elif not conflict.settle("primary"):
@@ -96,10 +99,11 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
     pairs = [Restorable(copies, rules_of(copies), found) for copies in buckets]
     # A cluster without the rule, as in a drill, changes no replica.
     repairs = params["keep"] == "primary" and not client.is_read_only
+    # The repair of bit rot does not choose between versions: a lost one looks like an undo.
     changes = [
         change
         for copies, pair in zip(buckets, pairs)
-        if repairs and pair.rules
+        if repairs and pair.rules and not params["read"]
         for change in _settle(copies, lines)
     ]
     for pair in pairs:
@@ -141,6 +145,10 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
         f"The replicas of {', '.join(names)} {verdict}: {versions} versions compared, "
         f"{found.read} read.",
         *(f"{tally.count} {text}: {tally}." for text, tally in remarks.items() if tally),
+        *(
+            [f"This cluster's state is on top again: {some(changes, len(changes))}."]
+            * bool(changes)
+        ),
         f"Not replicated by the manifest: {', '.join(others) or 'none'}.",
     ]
     lost = f"A replica cannot read versions that this cluster no longer has: {found.beyond_repair}"
@@ -184,7 +192,7 @@ def _readable(buckets: list[Copies], path: str) -> tuple[list[Copies], list[str]
     if not found and not errors:
         raise NotPossible(
             f"minio_retrieve_path names {path or 'all keys'!r}, but no replica has such a key. "
-            "End a prefix with a slash"
+            "End a prefix with a slash. A replica does not list a key whose metadata is damaged"
         )
     return found, errors
 

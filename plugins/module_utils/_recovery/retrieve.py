@@ -255,7 +255,7 @@ class Retrieval:
             return str(problem)
         except Unreachable as problem:
             target.history(version.key)
-            return damage(source, version) or problem.reason
+            return damage(source, version) or f"{problem.reason} (is the cluster full?)"
         return ""
 
 
