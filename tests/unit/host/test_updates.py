@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import mmap
+import os
 import shutil
 import subprocess
 import tempfile
@@ -21,7 +22,10 @@ def test_replaced_binary_is_found_in_a_running_process(monkeypatch):
     with tempfile.TemporaryDirectory(dir=Path(__file__).resolve().parent) as folder:
         monkeypatch.setattr(updates, "PACKAGED", (folder,))
         binary = Path(shutil.copy("/bin/cat", f"{folder}/with space"))
-        with subprocess.Popen([binary], stdin=subprocess.PIPE) as process:
+        with subprocess.Popen([binary], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+            # Popen can return before the kernel has mapped the binary.
+            os.write(process.stdin.fileno(), b"\n")
+            process.stdout.readline()
             maps = Path(f"/proc/{process.pid}/maps")
             assert updates.deleted(maps.read_text()) == []
             Path(shutil.copy("/bin/cat", f"{folder}/new")).replace(binary)
