@@ -30,6 +30,9 @@ MC = sorted(
 @pytest.mark.parametrize("command", MC)
 def test_minio_client_commands_in_the_documentation_succeed(server, command):
     server.aliases["oracle1"] = server.url
+    if "oracle1-backups" in command:
+        server.text("mb", "--ignore-existing", "oracle1/oracle1-backups")
+        server.boto3().put_object(Bucket="oracle1-backups", Key="report.pdf", Body=b"x")
     server.text(*command.split())
 
 

@@ -71,7 +71,7 @@ def _claim(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dic
         body, attempt = json.dumps(record).encode(), f"record the source of {there} in {RECORDS}"
         site.object("PUT", RECORDS, there, body=body, attempt=attempt)
     changes = [
-        f"{site.connection.endpoint[0]}: source of {there} recorded" for site, there, _ in due
+        f"{site.connection.endpoint[0]}: source of {there} recorded" for site, there, _new in due
     ]
     return {"changes": changes, "warnings": warnings}
 
