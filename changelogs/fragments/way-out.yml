@@ -5,8 +5,8 @@ minor_changes:
   - expand.yml, decommission.yml, rebalance.yml, remove_pool.yml, replace_drive.yml, replace_node.yml - the last lines give the capacity, the free space and
     the next step.
 bugfixes:
-  - replace_drive.yml, replace_node.yml, verify.yml - a version that the remaining drives cannot rebuild fails the run, and is named with the command that brings
-    it back. The run used to report that nothing had failed.
+  - replace_drive.yml, replace_node.yml, verify.yml - a version that the remaining drives cannot rebuild fails the run, and is named with the command
+    that brings it back. The run used to report that nothing had failed.
   - server - a drive without a free block takes buckets, settings and the state of the pools. So a full cluster starts with a new pool, and a full pool can be
     decommissioned or rebalanced.
   - server - a decommission continues as soon as its node has restarted, and can always be stopped. A failed decommission no longer starts again by itself.
