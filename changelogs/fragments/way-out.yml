@@ -7,6 +7,7 @@ minor_changes:
 bugfixes:
   - replace_drive.yml, replace_node.yml, verify.yml - a version that the remaining drives cannot rebuild fails the run, and is named with the command
     that brings it back. The run used to report that nothing had failed.
+  - verify.yml - fails if a node does not say whether versions or settings are lost.
   - server - a drive without a free block takes buckets, settings and the state of the pools. So a full cluster starts with a new pool, and a full pool can be
     decommissioned or rebalanced.
   - server - a decommission continues as soon as its node has restarted, and can always be stopped. A failed decommission no longer starts again by itself.

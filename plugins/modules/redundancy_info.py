@@ -99,6 +99,7 @@ damage:
     - Findings that need an operator. C(lost_settings) and C(unreadable_accounts) have files, and
       C(failures) has objects with their drives. Each is null if the server does not report it.
     - C(lost_versions) has, for each new drive, the versions that its heal could not rebuild.
+    - C(unanswered) has the requests for these findings that failed or timed out.
     - C(stray) has directories that belong to no bucket. C(set_aside) counts set-aside versions.
     - Empty without O(drives), or if the node is down.
   returned: success

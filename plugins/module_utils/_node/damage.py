@@ -18,6 +18,7 @@ from typing import Any
 from .health import Node
 
 SET_ASIDE = "x-minio-set-aside"
+COMMANDS = ("lost-settings", "repair-failures")
 BUCKET_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]{1,61}[A-Za-z0-9]")
 # Seconds for a request that reads the settings of every bucket.
 CHECK_TIMEOUT = 120
@@ -51,13 +52,13 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
     if not live.status:
         return {}
     patient = Node(node.endpoint, node.ca_path, CHECK_TIMEOUT)
-
-    def told(command: str) -> dict[str, Any]:
-        answer = patient.admin("GET", command, account)
-        return answer.json() if answer.status == 200 else {}
-
-    settings, repairs = told("lost-settings"), told("repair-failures")
+    answers = {name: patient.admin("GET", name, account) for name in COMMANDS}
+    settings, repairs = (one.json() if one.status == 200 else {} for one in answers.values())
     return {
+        # A build without a command rejects it with a status below 500.
+        "unanswered": [
+            f"{name}: {one.text}" for name, one in answers.items() if not 0 < one.status < 500
+        ],
         "lost_settings": settings.get("lost"),
         "unreadable_accounts": settings.get("unreadable"),
         "failures": repairs.get("failures"),

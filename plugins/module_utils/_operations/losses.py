@@ -59,6 +59,12 @@ def not_rebuilt(host: str, drives: Sequence[Mapping[str, Any]] | None) -> list[s
     """Describe what the heal of a node's new drives has lost. `drives` is from redundancy_info."""
     problems = []
     for drive in drives or ():
+        if error := drive.get("error"):
+            problems.append(
+                f"{host}: the list of lost versions cannot be read ({error}). Check the drive, "
+                "and that the user of MinIO owns the file"
+            )
+            continue
         shown = drive["versions"][:SHOWN]
         names = "; ".join(
             f"{path}, {MARKER if item.get('marker') else 'version'} {item['version']} "

@@ -212,6 +212,11 @@ def check_redundancy(
     ]
     for host, damage in _damage(nodes).items():
         problems += losses.not_rebuilt(host, damage.get("lost_versions"))
+        if unanswered := damage.get("unanswered"):
+            problems.append(
+                f"{host} did not say whether data is lost ({first(unanswered)}). Run verify.yml "
+                "again; if it still fails, read `journalctl -u minio` on that host"
+            )
     untracked = [host for host in nodes if known.get(host, {}).get("source", "none") == "none"]
     return check(
         "redundancy",

@@ -178,6 +178,23 @@ def test_heal_of_a_new_drive_names_what_it_lost_until_that_is_back(nodes: Nodes)
 
 
 @fixed_by("replacement-names-losses", own=True, **OLD)
+def test_version_stays_listed_while_its_loss_cannot_be_recorded(nodes: Nodes) -> None:
+    key = f"{nodes.bucket()}/key"
+    must(nodes.put(1, key, b"content"))
+    nodes.await_repairs()
+    nodes.stop(1)
+    shutil.rmtree(nodes.file(3, key))
+    empty(nodes.drive(1))
+    nodes.file(1, ".minio.sys/lost-versions").mkdir(parents=True)
+    nodes.start(1, wait=False)
+    until("the heal", lambda: f"unable to heal object {key[1:]}" in nodes.log(1), 150)
+
+    assert nodes.file(2, f"{key}/xl.meta").exists()
+    (drive,) = json.loads(must(nodes.get(1, f"{ADMIN}/repair-failures")).body)["lost"]
+    assert "is a directory" in drive["error"]
+
+
+@fixed_by("replacement-names-losses", own=True, **OLD)
 def test_old_drive_saves_a_version_whose_other_shard_is_on_a_full_drive(nodes: Nodes) -> None:
     key, body = f"{nodes.bucket()}/key", os.urandom(300_000)
     must(nodes.put(1, key, body))

@@ -35,3 +35,13 @@ def test_node_that_cannot_list_its_buckets_reports_no_damage(monkeypatch, tmp_pa
     found = damage.find(health.Node("http://127.0.0.1:1"), ("name", "secret"), [str(tmp_path)])
     checks = verify.check_damage({"minio1": {"damage": found}, "minio2": None})
     assert [check["detail"] for check in checks if check["ok"]] == ["not reported", "none found"]
+
+
+@pytest.mark.parametrize(("status", "passes"), [(0, False), (503, False), (400, True), (426, True)])
+def test_node_that_does_not_name_its_losses_fails_unless_its_build_cannot(
+    monkeypatch, status, passes
+):
+    monkeypatch.setattr(health.Node, "live", lambda _node: health.Answer(200))
+    monkeypatch.setattr(health.Node, "send", lambda *_: health.Answer(status, error="timed out"))
+    found = damage.find(health.Node("http://127.0.0.1:1"), ("name", "secret"), [])
+    assert verify.check_redundancy({"minio1": {"damage": found}})["ok"] == passes

@@ -32,6 +32,12 @@ def test_lost_version_fails_the_verification_with_its_way_back():
     assert f"`sudo rm {drive['file']}` on minio1" in check["detail"]
 
 
+def test_unreadable_list_of_lost_versions_fails_the_verification():
+    drive = {"file": "/mnt/drive/list", "count": 0, "versions": None, "error": "permission denied"}
+    check = verify.check_redundancy({"minio1": {"damage": {"lost_versions": [drive]}}})
+    assert not check["ok"] and "permission denied" in check["detail"]
+
+
 def test_only_an_unreadable_object_gets_the_advice_to_delete_it():
     full = "data/a (version 1): all drives had write errors, unable to heal data/a"
     lost = "data/b: c: Storage resources are insufficient for the read operation data/b: c"

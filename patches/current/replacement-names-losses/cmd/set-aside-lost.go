@@ -40,10 +40,13 @@ type lostVersions struct {
 	File     string        `json:"file"`
 	Count    int           `json:"count"`
 	Versions []lostVersion `json:"versions"`
+	// Why the file cannot be read.
+	Error string `json:"error,omitempty"`
 }
 
 // noteLoss comes before a copy is set aside, and says whether a new drive lacks it. It fails for a
-// drive that has no format yet. It reads the drives' files, since their caches show the old drive for a while.
+// drive that has no format yet, or cannot record the loss. It reads the drives' files, since their caches
+// show the old drive for a while.
 func (c versionCopies) noteLoss(ctx context.Context, fi FileInfo, lacking []StorageAPI) (noted bool, _ error) {
 	if isMinioMetaBucketName(c.bucket) {
 		return false, nil
@@ -57,7 +60,9 @@ func (c versionCopies) noteLoss(ctx context.Context, fi FileInfo, lacking []Stor
 			continue
 		}
 		// The line begins anew, in case a crash has cut the last one.
-		healingLogIf(ctx, drive.AppendFile(ctx, minioMetaBucket, lostVersionsFile, slices.Concat([]byte("\n"), line)))
+		if err := drive.AppendFile(ctx, minioMetaBucket, lostVersionsFile, slices.Concat([]byte("\n"), line)); err != nil {
+			return false, err
+		}
 		noted = true
 	}
 	return noted, nil
@@ -78,6 +83,9 @@ func (z *erasureServerPools) reviewLostVersions(ctx context.Context, drive Stora
 	lost.File = pathJoin(drive.Endpoint().Path, minioMetaBucket, lostVersionsFile)
 	content, err := os.ReadFile(lost.File)
 	if err != nil {
+		if !os.IsNotExist(err) {
+			lost.Error = err.Error()
+		}
 		return lost
 	}
 	var kept []byte
@@ -120,7 +128,7 @@ func localLostVersions(ctx context.Context, api ObjectLayer) []lostVersions {
 	}
 	for _, set := range z.setsFor(minioMetaBucket, "") {
 		for _, drive := range set.getLocalDisks() {
-			if lost := z.reviewLostVersions(ctx, drive); lost.Count > 0 {
+			if lost := z.reviewLostVersions(ctx, drive); lost.Count > 0 || lost.Error != "" {
 				all = append(all, lost)
 			}
 		}
