@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 import time
+import zlib
 
 import pytest
 
@@ -23,7 +24,10 @@ pytestmark = pytest.mark.nightly
 
 @fixed_by("unknown-is-not-ok", fails_on="1.3.0")
 def test_repair_stays_pending_while_a_drive_cannot_check_its_part(nodes: Nodes) -> None:
-    key = f"{nodes.bucket()}/key"
+    # A read misses only a data shard. MinIO places the shards by the checksum of the path.
+    bucket = nodes.bucket()
+    paths = (f"{bucket}/{number}" for number in range(99))
+    key = next(path for path in paths if zlib.crc32(path[1:].encode()) % 3 == 0)
     must(nodes.put(1, key, os.urandom(600_000)))
     nodes.await_repairs()
     (shard,) = nodes.file(3, key).glob("*/part.1")
