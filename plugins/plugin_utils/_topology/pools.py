@@ -63,7 +63,7 @@ def change(plan: Facts, info: Facts, kind: str, stop: bool = False) -> dict[str,
         )
     # In a change that is half done, two requests can reach nodes with different lists of pools.
     pools = info.get("pools") or []
-    pools = pools if len(pools) == len(live) else []
+    pools = [] if len(live) != len(pools) == len(wanted) else pools
     problems += [
         f"pool {pool['index'] + 1} ({_show([live[pool['index']]])}) still holds objects "
         f"({pool['state']}); put it back into minio_server_pools and empty it with "

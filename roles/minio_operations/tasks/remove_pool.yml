@@ -8,7 +8,7 @@
     quiet: true
     success_msg: The pool's hosts are in the group minio_decommissioned
     fail_msg: >-
-      Nothing was changed. The removed pool's hosts {{ __minio_topology_left | join(', ') }} would keep running MinIO with the old configuration and accept
+      The pool was not removed. Its hosts {{ __minio_topology_left | join(', ') }} would keep running MinIO with the old configuration and accept
       requests. Add these hosts to the inventory group minio_decommissioned.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:

@@ -13,7 +13,7 @@
     quiet: true
     success_msg: "{{ __minio_topology_remains.note or 'The pool is empty' }}"
     fail_msg: >-
-      Nothing was changed. MinIO reports the pool as decommissioned, but the pool is not empty: {{ __minio_topology_remains.text }}. Put the pool back into
+      The pool was not removed. MinIO reports it as decommissioned, but it is not empty: {{ __minio_topology_remains.text }}. Put the pool back into
       minio_server_pools and its hosts back into the group minio_server, then run decommission.yml again.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
