@@ -238,6 +238,16 @@ def test_keys_without_history_are_named_and_kept(run: Run, server: Server) -> No
 
 
 @pytest.mark.nightly
+def test_wrong_date_for_a_deleted_key_gets_a_warning(run: Run, server: Server) -> None:
+    bucket = Versioned(server)
+    bucket.put("key")
+    bucket.delete("key")
+    asked = {"bucket": bucket.name, "key": "key", "time": "2001-01-31T13:55:02Z"}
+    result = run("bucket_rewind", asked)
+    assert not result["changed"] and "did not exist at 2001-01-31" in str(result["warnings"])
+
+
+@pytest.mark.nightly
 def test_overwrite_with_a_customer_key_is_undone(tmp_path: Path) -> None:
     prefix, key = f"{version_copy.ENCRYPTION}-customer", os.urandom(32)
     sealed = {

@@ -79,6 +79,11 @@ class Rewind:
         return bool(served(then)) or any(item.modified == self._time for item in history)
 
     @property
+    def found_nothing(self) -> list[str]:
+        warning = f"The selected keys did not exist at {self._time}. Check the date."
+        return [warning] if self._keys and not self._plausible else []
+
+    @property
     def resumed(self) -> list[str]:
         warning = (
             f"This completes an interrupted restore. Its undo_time {self._undo.saved} also undoes "
@@ -228,4 +233,6 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if not any(value["counts"].values()):
         wanted = repr(params["key"]) if params["key"] else f"with the prefix {params['prefix']!r}"
         warnings.append(f"Bucket {name} has no key {wanted}.")
+    elif not changed:
+        warnings += rewind.found_nothing
     return Step(changed, value, rewind.act, _failure, warnings)
