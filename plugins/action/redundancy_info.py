@@ -15,6 +15,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node.redundancy imp
 
 # Seconds between two runs of the module redundancy_info.
 INTERVAL = 3.0
+# So many runs must find a drive offline. After a restart, the nodes need some seconds to connect.
+OFFLINE_RUNS = 5
 
 
 class ActionModule(ActionBase):
@@ -24,13 +26,16 @@ class ActionModule(ActionBase):
         result = super().run(tmp, task_vars)
         patience = Patience(int(self._task.args.get("wait_timeout", 0)))
         host = (task_vars or {}).get("inventory_hostname")
+        offline = 0
         while True:
             found = self._execute_module(task_vars=task_vars)
             if not found.get("redundancy", {}).get("pending"):
                 return {**result, **found}
             left = patience.left(found["redundancy"]["pending"], found["redundancy"]["compared"])
-            # Repairs cannot finish while settings are lost.
-            if left <= 0 or found.get("damage", {}).get("lost_settings"):
+            damage = found.get("damage", {})
+            offline = offline + 1 if damage.get("offline_drives") else 0
+            # Repairs cannot finish while settings are lost, or a drive is dead.
+            if left <= 0 or damage.get("lost_settings") or offline == OFFLINE_RUNS:
                 return {**result, **found}
             Display().display(f"{host}: {found['redundancy']['text']}; waiting up to {left:.0f} s")
             time.sleep(min(INTERVAL, left))

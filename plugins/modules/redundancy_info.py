@@ -99,6 +99,7 @@ damage:
     - Findings that need an operator. C(lost_settings) and C(unreadable_accounts) have files, and
       C(failures) has objects with their drives. Each is null if the server does not report it.
     - C(lost_versions) has, for each new drive, the versions that its heal could not rebuild.
+    - C(offline_drives) is present while repairs are pending. They end the wait.
     - C(unanswered) has the requests for these findings that failed or timed out.
     - C(stray) has directories that belong to no bucket. C(set_aside) counts set-aside versions.
     - Empty without O(drives), or if the node is down.
@@ -134,14 +135,16 @@ def main() -> None:
     params, damaged = module.params, {}
     try:
         node = Node(params["endpoint"], params["ca_path"])
+        account = params["access_key"] or "", params["secret_key"] or ""
         if params["drives"]:
-            account = params["access_key"] or "", params["secret_key"] or ""
             # Without keys, the node still reports what its health check shows.
             with contextlib.suppress(OSError):
                 account = account if account[0] else process.account("minio.service")
             damaged = damage.find(node, account, params["drives"])
         # Afterwards, because the server retries its failed repairs when it lists them.
         found = of_node(node)
+        if damaged and found.pending:
+            damaged["offline_drives"] = damage.offline_drives(node, account)
     except (OSError, ValueError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, redundancy=found.as_result(), damage=damaged)

@@ -51,7 +51,9 @@ def test_host_with_a_lossy_link_is_named_taken_out_with_its_vip_and_brought_back
             # The scenario gives a scrape only two seconds, so the check `monitoring` can fail.
             tables = (typed(verify, fails=None).result("Show the result") for _ in range(4))
             # On an overloaded machine all hosts respond slowly, which can hide the loss in one sample.
-            assert any(re.search(f"ok +speed +WARNING: host {ill} is", str(one)) for one in tables)
+            assert any(
+                re.search(f"WARN +speed +WARNING: host {ill} is", str(one)) for one in tables
+            )
             typed(stop)
             assert len(holders()) == 1 and ill not in holders() and keepalived(ill) == "inactive"
         # The watchdog restarts only a server that hangs.

@@ -68,6 +68,16 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
     }
 
 
+def offline_drives(node: Node, account: tuple[str, str]) -> list[str]:
+    """Return the cluster's drives that no repair can reach."""
+    return [
+        drive["endpoint"]
+        for server in node.info(*account)[0].get("servers") or []
+        for drive in server.get("drives") or []
+        if drive.get("state") != "ok"
+    ]
+
+
 def reset_settings(node: Node, account: tuple[str, str], act: bool = True) -> list[str]:
     """Reset the lost settings files, and describe each. Raises Problem."""
     patient = Node(node.endpoint, node.ca_path, RESET_TIMEOUT)

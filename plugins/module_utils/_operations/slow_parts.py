@@ -83,7 +83,12 @@ def find(info: Mapping[str, Any], probes: Probes) -> list[str]:
 
 
 def compared(info: Mapping[str, Any], probes: Probes) -> str:
-    """Say how many parts had enough measured peers."""
+    """Say how many parts had enough measured peers, for a cluster without a slow one."""
     sizes = [len(_host_seconds(probes)), *map(len, _drive_seconds(info))]
     hosts, *sets = (size if size >= GROUP else 0 for size in sizes)
-    return f"compared {hosts} hosts, and {sum(sets)} drives with writes in the last minute"
+    if not hosts and not any(sets):
+        return f"not compared, because fewer than {GROUP} hosts or drives were measured"
+    return (
+        f"compared {hosts} hosts, and {sum(sets)} drives with writes in the last minute: "
+        "none is slow"
+    )

@@ -245,7 +245,7 @@ def check_info(expected: Expected, info: dict[str, Any]) -> list[dict[str, Any]]
         if drive.get("state") != "ok" or drive.get("healing")
     ]
     if absent:
-        absent.append("see docs/emergencies.md#a-host-is-dead")
+        absent.append("after stop.yml, run start.yml; else see docs/emergencies.md#a-host-is-dead")
     elif any(drive.get("state") != "ok" for drive in drives):
         broken.append("see docs/emergencies.md#a-drive-is-dead")
     if len(drives) != expected.drives:
@@ -307,9 +307,7 @@ def check_protection(
 def check_speed(info: Mapping[str, Any], probes: Mapping[str, Any]) -> dict[str, Any]:
     """Warn of slow parts. It never fails: one sample on a busy host must not stop a playbook."""
     warnings = [f"WARNING: {part}" for part in slow_parts.find(info, probes)]
-    return check(
-        "speed", [], "; ".join(warnings) or f"{slow_parts.compared(info, probes)}: none is slow"
-    )
+    return check("speed", [], "; ".join(warnings) or slow_parts.compared(info, probes))
 
 
 def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
@@ -432,13 +430,16 @@ def _remove(client: Any, bucket: str) -> None:
         time.sleep(0.5)
 
 
+def _status(item: Mapping[str, Any]) -> str:
+    if not item["ok"]:
+        return "FAILED"
+    return "WARN" if "WARNING: " in item["detail"] else "ok"
+
+
 def table(checks: list[dict[str, Any]]) -> list[str]:
-    """Format the results of the checks as aligned text lines: ok or FAILED, name, detail."""
+    """Format the results of the checks as aligned text lines: status, name, detail."""
     width = max(len(item["name"]) for item in checks)
-    return [
-        f"{'ok    ' if item['ok'] else 'FAILED'}  {item['name']:<{width}}  {item['detail']}"
-        for item in checks
-    ]
+    return [f"{_status(item):<6}  {item['name']:<{width}}  {item['detail']}" for item in checks]
 
 
 def failure(checks: list[dict[str, Any]], probes: dict[str, dict[str, Any] | None]) -> str:

@@ -114,7 +114,7 @@ def test_alert_names_the_same_parts_within_seven_minutes(tmp_path):
 
 def test_verify_does_not_count_parts_that_it_could_not_compare():
     found = check_speed({}, {"n0": {"response_times": {"n1": 0.001, "n2": 9}}})
-    assert found["detail"].startswith("compared 0 hosts, and 0 drives")
+    assert found["detail"].startswith("not compared")
 
 
 def test_node_times_the_next_three_nodes_that_are_up(monkeypatch):

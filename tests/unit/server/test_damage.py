@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.action import redundancy_info
 from ansible_collections.oracle1.minio.plugins.module_utils._node import damage, health, redundancy
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify
 
@@ -45,3 +48,20 @@ def test_node_that_does_not_name_its_losses_fails_unless_its_build_cannot(
     monkeypatch.setattr(health.Node, "send", lambda *_: health.Answer(status, error="timed out"))
     found = damage.find(health.Node("http://127.0.0.1:1"), ("name", "secret"), [])
     assert verify.check_redundancy({"minio1": {"damage": found}})["ok"] == passes
+
+
+def test_warning_stands_out_in_the_table():
+    checks = verify.check_damage({"minio1": {"damage": {"set_aside": 1}}})
+    assert [row.split()[0] for row in verify.table(checks)] == ["ok", "WARN"]
+
+
+@pytest.mark.parametrize(("offline", "runs"), [([True] * 9, 5), ([True] * 4 + [False] * 5, 10)])
+def test_wait_for_repairs_ends_early_only_if_a_drive_stays_offline(monkeypatch, offline, runs):
+    pending = redundancy.Backlog(redundancy.SERVER, pending=1).as_result()
+    found = [{"redundancy": pending, "damage": {"offline_drives": ["/d"] * one}} for one in offline]
+    monkeypatch.setattr(redundancy_info, "INTERVAL", 0)
+    monkeypatch.setattr(redundancy_info.ActionBase, "run", lambda *_: {})
+    action = redundancy_info.ActionModule(Mock(args={"wait_timeout": 120}), *[Mock()] * 5)
+    action._execute_module = Mock(side_effect=[*found, {}])
+    action.run()
+    assert action._execute_module.call_count == runs
