@@ -37,7 +37,8 @@ from tests.support.waiting import eventually, until
 pytestmark = pytest.mark.nightly
 
 KEY = f"/{NAME}/report.pdf"
-BODY = os.urandom(8 << 20)
+# Smaller than the object that verify uploads.
+BODY = os.urandom(4 << 20)
 
 
 def typed(nodes: Nodes, words: list[str], **variables: object) -> str:
@@ -74,6 +75,11 @@ def test_verify_leads_to_the_section_for_a_dead_drive_or_host(tmp_path: Path) ->
         assert "emergencies.md" not in failures(nodes)
         with mounted(nodes.drive(2), "--bind", "-r", empty):
             assert eventually(lambda: "emergencies.md#a-drive-is-dead" in failures(nodes), 90)
+            must(nodes.put(1, "/probe/missed", b"x"))
+            asked = {name: account(nodes)[name] for name in ("access_key", "secret_key")}
+            asked |= {"endpoint": nodes.url(1), "drives": [str(nodes.drive(1))]}
+            (offline,) = execute("redundancy_info", asked, False)["damage"]["offline_drives"]
+            assert offline.endswith(str(nodes.drive(2)))
             nodes.kill(2)
         assert eventually(lambda: "emergencies.md#a-host-is-dead" in failures(nodes))
 
@@ -91,8 +97,9 @@ def full(tmp_path: Path):
             subprocess.run(["fallocate", "-l", "130M", nodes.drive(node) / ".ballast"], check=True)
         stack.enter_context(nodes)
         bucket = nodes.bucket(versioned=True)
-        must(nodes.put(1, f"{bucket}/kept", b"old"))
-        must(nodes.put(1, f"{bucket}/kept", b"new"))
+        must(nodes.put(1, f"{bucket}/logs-kept", b"old"))
+        must(nodes.put(1, f"{bucket}/logs-kept", b"new"))
+        nodes.begin_upload(1, f"{bucket}/unfinished")
         numbers = itertools.count()
         until(
             "a full cluster",
@@ -102,7 +109,7 @@ def full(tmp_path: Path):
 
 
 def takes_uploads(nodes: Nodes, seconds: float) -> bool:
-    return eventually(lambda: nodes.put(1, "/probe/new", BODY * 2).status == 200, seconds)
+    return eventually(lambda: nodes.put(1, "/probe/new", BODY * 4).status == 200, seconds)
 
 
 def test_full_cluster_takes_uploads_when_its_file_systems_have_grown(full) -> None:
@@ -117,15 +124,20 @@ def test_full_cluster_takes_uploads_when_its_file_systems_have_grown(full) -> No
 def test_full_cluster_with_versioning_takes_uploads_when_old_versions_are_removed(full) -> None:
     nodes, bucket = full
     assert "emergencies.md#the-cluster-is-full" in failures(nodes)
-    names = {"<bucket>": bucket[1:], "<prefix>": "logs/"}
-    usage, delete, remove = commands("The cluster is full", names)[2:]
+    names = {"<bucket>": bucket[1:], "<folder>": "logs"}
+    usage, abort, delete, remove = commands("The cluster is full", names)[2:]
     assert re.search(rf"MiB\s.*{bucket[1:]}", typed(nodes, usage))
+    assert "unfinished" in typed(nodes, [*abort, "--dry-run"])
+    assert must(nodes.get(1, bucket, uploads="")).all("Key") == ["unfinished"]
+    typed(nodes, abort)
+    assert must(nodes.get(1, bucket, uploads="")).all("Key") == []
+    assert "logs/0" in typed(nodes, [*delete, "--dry-run"])
     typed(nodes, delete)
     assert "logs/0" in typed(nodes, [*remove, "--dry-run"])
     assert not takes_uploads(nodes, 6)
     typed(nodes, remove)
     assert takes_uploads(nodes, 60)
-    assert must(nodes.get(1, bucket, versions="", prefix="kept")).all("Key") == ["kept"] * 2
+    assert must(nodes.get(1, bucket, versions="")).all("Key") == ["logs-kept"] * 2
 
 
 @pytest.fixture
