@@ -27,8 +27,14 @@ DEFAULTS = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8
 DEFAULT: str = DEFAULTS["minio_release"]
 # The record of each released version of the collection, oldest first.
 VERSIONS: dict[str, dict[str, str]] = yaml.safe_load((ROOT / "patches/versions.yml").read_bytes())
-# The Git commit or tag of each version, and the versions that have a frozen set of patches.
-COMMITS = {version: record.get("commit", version) for version, record in VERSIONS.items()}
+TAGS = subprocess.run(["git", "tag"], cwd=ROOT, capture_output=True, text=True, check=False).stdout
+# The Git commit or tag of each version. `make release` lists a version before its tag exists.
+COMMITS = {
+    version: record.get("commit", version)
+    for version, record in VERSIONS.items()
+    if "commit" in record or version in TAGS.split()
+}
+# The versions that have a frozen set of patches.
 FROZEN = [version for version, record in VERSIONS.items() if "build" in record]
 
 

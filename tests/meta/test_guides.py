@@ -58,7 +58,7 @@ PROGRAMS = {
     *ANSIBLE,
     *"make molecule python python3 pip mc rclone systemctl journalctl systemd-analyze".split(),
     *". apt cd chown cp curl df docker echo eval export find git go grep mkdir mv nft openssl podman rm ssh ssh-add ssh-agent tail tar test printf read".split(),
-    *"sudo touch umask useradd xfs_growfs".split(),
+    *"sudo touch umask umount useradd xfs_growfs".split(),
 }
 # Red Hat's sudo searches only /sbin, /bin, /usr/sbin and /usr/bin. With -i, it adds /usr/local/sbin, but not /usr/local/bin.
 OUTSIDE_SECURE_PATH = {

@@ -29,12 +29,8 @@ from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import INVENTORIES, LAB, STATE, ssh
 from tests.support.scenario.playbooks import Run, play
 
-# The releases to update from, newest first. `make release` lists a version before its tag exists.
-RELEASES = [
-    version
-    for version, commit in reversed(COMMITS.items())
-    if commit != version or subprocess.check_output(["git", "tag", "--list", version], cwd=ROOT)
-]
+# The releases to update from, newest first.
+RELEASES = list(reversed(COMMITS))
 # For each old collection release, the variables that must be added to its inventory before the upgrade. preflight.yml asks for
 # them over several runs, so there is one dict per run.
 ASKED: dict[str, list[dict[str, object]]] = {
