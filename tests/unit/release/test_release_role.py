@@ -33,7 +33,7 @@ SERVER = {
     "release": RELEASE,
     "version": VERSION,
     "advisories": ["CVE-2026-1", "SN-2026-015"],
-    "fixed_faults": [f"DATA-{number}" for number in range(2, 100)],
+    "fixed_faults": [f"DATA-{number}" for number in range(2, 1000)],
 }
 CLIENT = "RELEASE.2025-03-13T08-02-18Z"
 INVENTORY = {
