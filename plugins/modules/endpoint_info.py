@@ -252,6 +252,7 @@ journal:
 
 import subprocess
 import time
+from collections.abc import Sequence
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -307,6 +308,22 @@ def network_state(peers: list[str], vip: str) -> dict[str, Any]:
     return found
 
 
+def service_state(module: AnsibleModule) -> dict[str, Any]:
+    """On an ill host, systemd may not answer. The other checks must still run."""
+
+    def run(argv: Sequence[str]) -> str:
+        status, output, error = module.run_command(argv, handle_exceptions=False)
+        if status:
+            raise OSError(" ".join(error.split()))
+        return str(output)
+
+    try:
+        return services.state(run, module.params["services"])
+    except OSError as error:
+        faults = {"systemd": f"not answering ({error})"}
+        return {"faults": faults, "backup_host": "", "backup_timer": "unknown"}
+
+
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
@@ -354,9 +371,7 @@ def main() -> None:
         module.exit_json(changed=False, prometheus=scraped)
     result = probe(*where)
     if module.params["services"] is not None:
-        result["services"] = services.state(
-            lambda argv: module.run_command(argv, check_rc=True)[1], module.params["services"]
-        )
+        result["services"] = service_state(module)
     if module.params["timed"]:
         result["response_times"] = response_times.measure(**module.params["timed"])
     if module.params["acme"]:

@@ -62,6 +62,8 @@ def check(name: str, problems: list[str], detail: str) -> dict[str, Any]:
 def _fault(seen: Mapping[str, Any] | None) -> str:
     if not seen or seen.get("unreachable"):
         return "not reached"
+    if "status" not in seen:
+        return f"the check failed: {seen.get('msg')}"
     return seen["error"] or f"status {seen['status']}"
 
 

@@ -65,3 +65,9 @@ def test_wait_for_repairs_ends_early_only_if_a_drive_stays_offline(monkeypatch, 
     action._execute_module = Mock(side_effect=[*found, {}])
     action.run()
     assert action._execute_module.call_count == runs
+
+
+def test_probe_that_failed_on_its_host_is_named():
+    expected = Mock(write_quorum=2, nodes=["minio1"])
+    checks = verify.check_probes(expected, {"minio1": {"failed": True, "msg": "No space left"}})
+    assert checks[0]["detail"] == "minio1: the check failed: No space left"
