@@ -7,6 +7,9 @@ minor_changes:
 bugfixes:
   - replace_drive.yml, replace_node.yml, verify.yml - a version that the remaining drives cannot rebuild fails the run, and is named with the command
     that brings it back. The run used to report that nothing had failed.
+  - >-
+    server - a node that started while its peers took no HTTP request, as after the replacement of expired certificates, could take the accounts and
+    settings of an older build for lost. It then denied their requests for minutes.
   - verify.yml - fails if a node does not say whether versions or settings are lost.
   - server - a drive without a free block takes buckets, settings and the state of the pools. So a full cluster starts with a new pool, and a full pool can be
     decommissioned or rebalanced.

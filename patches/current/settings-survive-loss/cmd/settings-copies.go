@@ -174,6 +174,21 @@ func (er erasureObjects) canReadSettings(ctx context.Context, name string) bool 
 	return err == nil && (fi.Size == 0 || er.getObjectWithFileInfo(ctx, minioMetaBucket, name, 0, fi.Size, io.Discard, fi, metas, disks) == nil)
 }
 
+// allDrivesStream says whether shards can be read. They use other connections than the metadata, which
+// can work earlier, for example when expired certificates have just been replaced.
+func (er erasureObjects) allDrivesStream(ctx context.Context) bool {
+	return !slices.ContainsFunc(er.getDisks(), func(disk StorageAPI) bool {
+		if disk == nil {
+			return true
+		}
+		stream, err := disk.ReadFileStream(ctx, minioMetaBucket, formatConfigFile, 0, 1)
+		if err == nil {
+			stream.Close()
+		}
+		return isSilence(err)
+	})
+}
+
 // restoreSettings returns settingsRestorable if the file can be read now. The caller holds its lock.
 func (er erasureObjects) restoreSettings(ctx context.Context, name string) (settingsVerdict, FileInfo) {
 	verdict, newest := er.inspectSettings(ctx, name)
@@ -188,6 +203,10 @@ func (er erasureObjects) restoreSettings(ctx context.Context, name string) (sett
 	case verdict != settingsRestorable && verdict != settingsLost:
 		return verdict, newest
 	case er.canReadSettings(ctx, name):
+		return settingsRestorable, newest
+	case verdict == settingsLost && !er.allDrivesStream(ctx):
+		return settingsUndecided, newest
+	case verdict == settingsLost && er.canReadSettings(ctx, name): // The streams may have just come back.
 		return settingsRestorable, newest
 	case verdict == settingsLost:
 		return er.inspectSettings(ctx, name) // A drive may have left during the read.

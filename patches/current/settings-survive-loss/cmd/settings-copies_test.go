@@ -5,7 +5,11 @@ package cmd
 
 import (
 	"bytes"
+	"context"
 	"io"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -79,4 +83,43 @@ func TestHealOfANewDriveTakesNoSettingsForTemporary(t *testing.T) {
 	if bucket, name := canonicalName(minioMetaMultipartBucket, "upload"); bucket != minioMetaMultipartBucket || name != "upload" {
 		t.Errorf("an upload became %s in %s", name, bucket)
 	}
+}
+
+// withoutStreams is a drive whose node answers calls, but takes no HTTP request.
+type withoutStreams struct{ StorageAPI }
+
+func (withoutStreams) ReadFileStream(context.Context, string, string, int64, int64) (io.ReadCloser, error) {
+	return nil, errDiskNotFound
+}
+
+func TestSettingsAreNotLostWhileTheirShardsAreOutOfReach(t *testing.T) {
+	api, folders, err := prepareErasure(t.Context(), 4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer removeRoots(folders)
+	// Like a file of another build, it has no whole copy.
+	name := getPolicyDocPath("large")
+	if err := saveConfig(t.Context(), api, name, make([]byte, wholeCopyLimit+1)); err != nil {
+		t.Fatal(err)
+	}
+	set := *api.(*erasureServerPools).serverPools[0].sets[0]
+	drives := set.getDisks()
+	expect := func(wanted settingsVerdict) {
+		t.Helper()
+		if verdict, _ := set.restoreSettings(t.Context(), name); verdict != wanted {
+			t.Errorf("the verdict is %d, not %d", verdict, wanted)
+		}
+	}
+	set.getDisks = func() []StorageAPI {
+		return []StorageAPI{drives[0], withoutStreams{drives[1]}, withoutStreams{drives[2]}, withoutStreams{drives[3]}}
+	}
+	expect(settingsUndecided)
+	set.getDisks = func() []StorageAPI { return slices.Clone(drives) }
+	expect(settingsRestorable)
+	for _, folder := range folders {
+		parts, _ := filepath.Glob(filepath.Join(folder, minioMetaBucket, name, "*", "part.1"))
+		os.Remove(parts[0])
+	}
+	expect(settingsLost)
 }
