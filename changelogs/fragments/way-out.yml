@@ -11,6 +11,7 @@ bugfixes:
     server - a node that started while its peers took no HTTP request, as after the replacement of expired certificates, could take the accounts and
     settings of an older build for lost. It then denied their requests for minutes.
   - verify.yml - fails if a node does not say whether versions or settings are lost.
+  - replace_drive.yml - keeps a working drive if a node does not say whether objects need it. With a locked root user, that check always passed.
   - server - a drive without a free block takes buckets, settings and the state of the pools. So a full cluster starts with a new pool, and a full pool can be
     decommissioned or rebalanced.
   - server - a decommission continues as soon as its node has restarted, and can always be stopped. A failed decommission no longer starts again by itself.

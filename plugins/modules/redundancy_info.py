@@ -100,7 +100,7 @@ damage:
       C(failures) has objects with their drives. Each is null if the server does not report it.
     - C(lost_versions) has, for each new drive, the versions that its heal could not rebuild.
     - C(offline_drives) is present while repairs are pending. They end the wait.
-    - C(unanswered) has the requests for these findings that failed or timed out.
+    - C(unanswered) has the requests for these findings that failed, timed out or were denied.
     - C(stray) has directories that belong to no bucket. C(set_aside) counts set-aside versions.
     - Empty without O(drives), or if the node is down.
   returned: success

@@ -107,7 +107,7 @@ def play(server, playbook: str, *arguments: str) -> subprocess.CompletedProcess[
     inventory.write_text(yaml.safe_dump({"minio_server": {"hosts": {"127.0.0.1": host}}}))
     program = Path(sys.executable).with_name("ansible-playbook")
     return subprocess.run(
-        [program, f"playbooks/{playbook}.yml", "-i", inventory, *arguments],
+        [program, ROOT / "playbooks" / f"{playbook}.yml", "-i", inventory, *arguments],
         cwd=ROOT,
         text=True,
         stdin=subprocess.DEVNULL,

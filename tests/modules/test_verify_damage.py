@@ -133,6 +133,27 @@ def test_verify_names_stray_data_and_the_drive_that_rejects_a_repair(tmp_path: P
 
 
 @pytest.mark.nightly
+@pytest.mark.parametrize("policy", ["consoleAdmin", "diagnostics"])
+def test_working_drive_stays_unless_the_account_may_list_failed_repairs(
+    tmp_path: Path, policy: str
+) -> None:
+    role = {"name": "oracle1.minio.minio_operations", "tasks_from": "drives/check_repairs"}
+    tasks = [{"ansible.builtin.import_role": role}]
+    (tmp_path / "check.yml").write_text(
+        json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}])
+    )
+    with Nodes(tmp_path) as nodes:
+        nodes.mc(1, "admin", "user", "add", "s3", *USER)
+        nodes.mc(1, "admin", "policy", "attach", "s3", policy, "--user", USER[0])
+        nodes.mc(1, "admin", "config", "set", "s3", "api", "root_access=off")
+        given = json.dumps({"minio_api_access_key": USER[0], "minio_api_secret_key": USER[1]})
+        done = play(Server(nodes.endpoint(1), tmp_path), str(tmp_path / "check"), "-e", given)
+    refused = policy == "diagnostics"
+    assert bool(done.returncode) == refused, done.stdout + done.stderr
+    assert ("an account with admin:Heal" in done.stdout + done.stderr) == refused
+
+
+@pytest.mark.nightly
 def test_verify_names_an_account_that_cannot_be_read(tmp_path: Path) -> None:
     record = f"config/iam/users/{USER[0]}/identity.json"
     with Nodes(tmp_path) as nodes:

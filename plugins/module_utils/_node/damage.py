@@ -19,6 +19,7 @@ from .health import Node
 
 SET_ASIDE = "x-minio-set-aside"
 COMMANDS = ("lost-settings", "repair-failures")
+DENIED = "access denied; minio_api_access_key must name an account with admin:Heal"
 BUCKET_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]{1,61}[A-Za-z0-9]")
 # Seconds for a request that reads the settings of every bucket.
 CHECK_TIMEOUT = 120
@@ -55,9 +56,11 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
     answers = {name: patient.admin("GET", name, account) for name in COMMANDS}
     settings, repairs = (one.json() if one.status == 200 else {} for one in answers.values())
     return {
-        # A build without a command rejects it with a status below 500.
+        # A build without a command rejects it with another status below 500.
         "unanswered": [
-            f"{name}: {one.text}" for name, one in answers.items() if not 0 < one.status < 500
+            f"{name}: {DENIED if one.status == 403 else one.text}"
+            for name, one in answers.items()
+            if one.status in (0, 403) or one.status >= 500
         ],
         "lost_settings": settings.get("lost"),
         "unreadable_accounts": settings.get("unreadable"),

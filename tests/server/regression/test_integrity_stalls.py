@@ -79,17 +79,13 @@ def check_removal(nodes: Nodes, node: int) -> subprocess.CompletedProcess[str]:
     """Run the check of replace_drive.yml on a node, for the removal of its drive."""
     host, port = nodes.address(node).split(":")
     role = {"name": "oracle1.minio.minio_operations", "tasks_from": "drives/check_repairs"}
-    keys = {"access_key": ROOT_USER[0], "secret_key": ROOT_USER[1]}
-    play = {
-        "hosts": "all",
-        "gather_facts": False,
-        "module_defaults": {"oracle1.minio.redundancy_info": keys},
-        "tasks": [{"ansible.builtin.import_role": role}],
-    }
+    play = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.import_role": role}]}
     variables = {
         "ansible_connection": "local",
         "ansible_python_interpreter": sys.executable,
         "minio_tls_source": "none",
+        "minio_api_access_key": ROOT_USER[0],
+        "minio_api_secret_key": ROOT_USER[1],
         "minio_server_api_port": int(port),
         "minio_server_drives": [{"path": str(nodes.drive(node))}],
         "minio_topology_host": host,

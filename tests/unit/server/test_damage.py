@@ -40,7 +40,9 @@ def test_node_that_cannot_list_its_buckets_reports_no_damage(monkeypatch, tmp_pa
     assert [check["detail"] for check in checks if check["ok"]] == ["not reported", "none found"]
 
 
-@pytest.mark.parametrize(("status", "passes"), [(0, False), (503, False), (400, True), (426, True)])
+@pytest.mark.parametrize(
+    ("status", "passes"), [(0, False), (403, False), (503, False), (400, True), (426, True)]
+)
 def test_node_that_does_not_name_its_losses_fails_unless_its_build_cannot(
     monkeypatch, status, passes
 ):

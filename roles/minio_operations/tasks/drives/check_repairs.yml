@@ -4,7 +4,16 @@
     endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
     ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
     drives: "{{ minio_server_drives | map(attribute='path') | list }}"
+    access_key: "{{ __minio_administrator.access_key | default(omit) }}"
+    secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_topology_repairs
+
+- name: drives | check_repairs | Fail if a node does not list them
+  ansible.builtin.fail:
+    msg: >-
+      The old drive was not unmounted. {{ inventory_hostname }} did not say whether an object needs it
+      ({{ __minio_topology_repairs.damage.unanswered | first }}). Run replace_drive.yml again when verify.yml passes.
+  when: __minio_topology_repairs.damage.unanswered | default([]) | length > 0
 
 # Failed repairs do not block a restart. But their objects may not survive the removal of another drive.
 - name: drives | check_repairs | Fail if an object needs the drive because its repair on another drive fails
