@@ -1206,3 +1206,233 @@ releases:
       - takeover.yml
       - test-results.yml
     release_date: '2027-01-04'
+  1.5.0:
+    changes:
+      bugfixes:
+        - A backup site receives new tags and locks of objects that are compressed
+          and encrypted.
+        - A failed order shows the CA's reason, in the run and in the journal. Debian
+          12's certbot printed only an ``AttributeError``.
+        - A failed validation shows the command's standard output, too. If nginx,
+          keepalived or the watchdog fails after a restart, the run shows its log.
+        - A healthy renewal of the public certificate no longer raises ``MinioCertificateExpiry``.
+          For that certificate, the alert waits for the last quarter of the lifetime,
+          and ``MinioCertificateExpiryCritical`` for the last sixth, so that lifetimes
+          of 64 or 45 days work, too.
+        - A host that was removed from the inventory is cleaned up through its SSH
+          address, which can be in another network.
+        - Hosts with DNS names and no IP addresses in the inventory can have a VIP.
+          Their node exporters accept the monitors, and their Alertmanagers are joined.
+        - The controller no longer uses an SSH alias in ``ansible_host`` as an HTTPS
+          address.
+        - The firewall, the node exporters and the admin API accept the cluster's
+          hosts from each address that they use to reach each other and the VIP.
+        - The manifest rejects two buckets with one replication target, because a
+          restore would mix their objects.
+        - The port test no longer blames a firewall for a node exporter that does
+          not know a new monitor yet.
+        - The server sends delete markers that are older than the replication rule
+          (DATA-111).
+        - The server's batch job that pulls serves no deleted key, keeps a bucket's
+          null version (DATA-110), compresses, and does not show the source's secret
+          key in its description.
+        - ansible.cfg - a playbook no longer waits for good if a host freezes while
+          its SSH connection is open.
+        - compare.yml - fails for a missing delete marker, and for keys in ``versioning_excluded_prefixes``.
+          The report names these prefixes, too.
+        - docs - ``rewind.yml``, ``retrieve.yml``, ``compare.yml`` and ``failover.yml``
+          do work while a host is down.
+        - docs - ``security.md`` names port 9148, which Alertmanager uses without
+          encryption.
+        - docs - the steps for a full cluster freed no space in buckets with versioning.
+        - expand.yml - a stopped or failed decommission no longer blocks a new pool.
+          ``-e minio_topology_stop=true`` stops a running move first.
+        - expand.yml, remove_pool.yml - an interrupted run continues, also if a node
+          has restarted meanwhile.
+        - expand.yml, remove_pool.yml - new nodes got no watchdog, and the other hosts'
+          watchdogs kept the old list of nodes.
+        - minio_lb - nginx starts while the DNS record of a node is missing, and ``site.yml``
+          continues without a host whose record is gone.
+        - minio_lb - with several networks, every load balancer held the VIP, or clients
+          did not hear of a failover. VRRP now runs on the interface of ``minio_address``,
+          and the VIP sits on the interface of its subnet. ``minio_lb_interface``
+          applies to a VIP outside all subnets. Run ``site.yml`` if your hosts have
+          several networks.
+        - minio_preflight - checks ``minio_admin_networks`` against the controller's
+          source address towards the endpoint. The load balancer's 403 names that
+          variable and the client's address.
+        - minio_preflight - recognizes the drives of a removed pool, and prints the
+          command that wipes them. It shows each drive's free space.
+        - minio_preflight - rejects a ``--limit`` that adds a load balancer or changes
+          the VIP on only some hosts. Several hosts then held the VIP.
+        - policy - the guard of a policy with ``s3:*`` no longer stops the replication
+          that another policy allows on other buckets. The next run rewrites such
+          policies once.
+        - rebalance.yml - fails while a pool is decommissioned or stopped, because
+          the rebalance could leave no pool for new objects.
+        - release - the error of a failed build recommends ``minio_release_source=download``
+          only if the release has a download.
+        - release - with ``GOTOOLCHAIN=local``, in the environment or from ``go env
+          -w``, the build downloads no Go. It uses the installed Go of the pinned
+          minor version, and warns that the bytes differ from the released ones.
+        - remove_pool.yml - fails instead of changing the default parity together
+          with the first pool. Set ``minio_server_parity`` as the error says.
+        - remove_pool.yml - uninstalls the services of the pool's hosts and updates
+          the firewalls, so that no ``site.yml`` is needed afterwards.
+        - replace_drive.yml - keeps a working drive if a node does not say whether
+          objects need it. With a locked root user, that check always passed.
+        - replace_drive.yml, replace_node.yml, verify.yml - a version that the remaining
+          drives cannot rebuild fails the run, and is named with the command that
+          brings it back. The run used to report that nothing had failed.
+        - replace_node.yml, remove_pool.yml - the scheduled backups ended without
+          an alert when their host was replaced or removed.
+        - retrieve.yml - brings back objects from an encrypted backup to a cluster
+          without a key, uploads with gaps in their part numbers, objects that a tier
+          has lost, and objects with a legal hold to a bucket without object lock.
+        - retrieve.yml - continues past a damaged version, names it at the end, and
+          counts only the versions that it has verified.
+        - retrieve.yml - serves no deleted key, also not after an interruption, and
+          asks before it revives a key that the cluster has deleted.
+        - rewind.yml - warns if nothing is restored because the keys did not exist
+          at that time.
+        - rotate_credentials.yml - also rotates the secret key of the backup account.
+        - server - a batch job that pulls objects obeys default retention, default
+          encryption and quotas, and sends events. POST uploads and copies onto their
+          own key obey quotas (DATA-102).
+        - server - a bucket has its object lock from the moment it is visible, also
+          after a crash (DATA-99).
+        - server - a decommission continues as soon as its node has restarted, and
+          can always be stopped. A failed decommission no longer starts again by itself.
+        - server - a decommission fails if it leaves objects that cannot be read.
+          A full drive keeps the shards that a replaced drive could still complete.
+        - server - a decommission starts again after an interruption if hosts are
+          in both pools.
+        - server - a drive without a free block takes buckets, settings and the state
+          of the pools. So a full cluster starts with a new pool, and a full pool
+          can be decommissioned or rebalanced.
+        - server - a metadata change beside an upload no longer gives the new data
+          the old ETag or size (DATA-95).
+        - server - a node that started while its peers took no HTTP request, as after
+          the replacement of expired certificates, could take the accounts and settings
+          of an older build for lost. It then denied their requests for minutes.
+        - server - all ranges of compressed, encrypted objects can be read (DATA-98).
+        - server - copies, conditional writes and parts no longer go to a full pool,
+          where they failed or got no parity (DATA-94). They go to a pool with room,
+          or get 507.
+        - server - during a decommission or rebalance, a client such as minio-js could
+          continue the move's upload, and replace the bytes of a version, also of
+          a locked one (DATA-92). Replication and batch jobs can no longer replace
+          a locked version either (DATA-93).
+        - server - in 1.4.0, an overwrite broke off a download of several parts, and
+          wget and rclone resumed it with the new object, without an error (DATA-96).
+          A write waits for the end of a download again, as in 1.3.0. ``If-Range``
+          is honoured, and a read error aborts a compressed response (DATA-97).
+        - site.yml orders a missing, expired or overdue public certificate in every
+          run. It used to order only when a file of the load balancer changed.
+        - verify.yml - fails if a node does not say whether versions or settings are
+          lost.
+        - verify.yml - no longer waits two minutes for repairs while a drive is dead.
+        - verify.yml no longer fails the check ``write quorum`` if ``--limit`` selects
+          only load balancers.
+      minor_changes:
+        - The alerts ``MinioVipMissing`` and ``MinioVipDuplicate`` fire if no load
+          balancer holds the virtual IP, or several do.
+        - The sample of the backup site has monitoring, and the bucket ``oracle1-sources``.
+          With that bucket, a second cluster cannot add a rule for the same backup.
+        - '``minio_drill`` gives a test cluster no replication, so that a restore
+          drill cannot write into the backup. The module ``restore`` has the option
+          ``replication`` for that.'
+        - bucket - warns about a Deny in a bucket policy, which binds only anonymous
+          requests, and prints the IAM policy that binds users.
+        - compare.yml - compares tags and locks, and reads a sample of each replica.
+          ``minio_recovery_read`` reads everything, and with ``minio_recovery_keep=primary``
+          it repairs damaged copies. ``resync.yml`` fails if its sample is unreadable.
+        - decommission.yml - ``-e minio_topology_recommission=true`` puts a pool whose
+          decommission was stopped back into service. The module ``pool`` has the
+          action ``recommission``. The plan names the pool's hosts and drives.
+        - destroy.yml keeps the public certificates and the ACME account in ``/var/lib/minio-lb-acme``,
+          so that a reinstallation does not use up the CA's weekly limit.
+        - docs - ``emergencies.md`` has the commands for dead or slow hardware, a
+          full or lost cluster, a deleted file and a lost vault.
+        - docs - ``getting_started.md`` shows an existing project with an INI inventory,
+          ``requirements.yml`` and ``import_playbook``.
+        - docs - the manual claims only tests with a recorded result. Virtual machines,
+          the installation on ARM, Ubuntu 22.04 and 26.04, RHEL 10, and direct updates
+          from older releases are listed in ``docs/reference/untested.md``.
+        - docs - the manual is shorter. The tables of faults, limits, untested parts
+          and older updates are in ``docs/reference``. Backups, builds, the firewall
+          and known issues have one page each, and the pages that earlier messages
+          name still lead there.
+        - docs - the recovery from a lost site is described step by step.
+        - docs - usage and quotas can lag by 16 cycles of the scanner.
+        - expand.yml, decommission.yml, rebalance.yml, remove_pool.yml, replace_drive.yml,
+          replace_node.yml - the last lines give the capacity, the free space and
+          the next step.
+        - minio_backup - once ``backup.yml`` has run, ``site.yml`` applies the inventory's
+          backup settings. An empty ``minio_backup_schedule`` turns backups off. While
+          the first node is down, the default backup host is the next one.
+        - minio_preflight - checks the controller's Python libraries, and its way
+          to the API. It also rejects a VIP without load balancers, addresses on which
+          VRRP cannot work, names that a host cannot resolve, and ACME on Red Hat's
+          family without EPEL.
+        - minio_preflight - for drives or hosts that were added without a pool, prints
+          the lines to paste, with the parity if it could change later.
+        - minio_prometheus - the alert ``MinioBackupMissing`` fires when backups have
+          ended with their host.
+        - minio_prometheus - the alert ``MinioSlowerThanPeers`` names a drive or host
+          that is much slower than its peers. It needs the new scrape job ``minio-drive-latency``,
+          so export the files again if you use your own Prometheus.
+        - retrieve.yml - the cluster pulls a prefix or bucket with a batch job, and
+          the controller only plans and compares. ``minio_recovery_read`` also replaces
+          the unreadable versions of a prefix.
+        - stop.yml - with ``--limit``, the host gives up the VIP until ``start.yml``,
+          if another load balancer can take it.
+        - verify - the options ``monitors`` and ``warn_only`` are new.
+        - verify.yml - a check that passes with a warning has the status ``WARN``
+          in the table.
+        - verify.yml - the check ``services`` fails if the watchdog, the firewall,
+          the backup timer or another service is missing, stopped or disabled.
+        - verify.yml, and so site.yml, fails if a Prometheus target of the cluster
+          is down, if a load balancer has no valid certificate for a name of ``minio_lb_acme_names``,
+          or if the VIP is not on the interface of its subnet. It now also connects
+          to hosts that are only in ``minio_monitoring``. Maintenance playbooks that
+          do not set up the monitoring or the public certificate only warn of those
+          two.
+        - verify.yml, benchmark.yml - warn of such a drive or host. The new check
+          ``speed`` never fails.
+      release_summary: '**Update before a decommission or rebalance, and check your
+        data afterwards.** During such a move, the server of 1.4.0 can let a client''s
+        upload replace a version, even a locked one. If an object was overwritten
+        during a download, wget and rclone may have saved a mix of both versions,
+        without an error. A bucket can lack its object lock, and an account that may
+        create buckets could remove it. Objects that a batch job pulled are not encrypted.
+        A drive''s replacement reported success although versions were lost. A backup
+        site can lack delete markers, tags and locks, so that a restore serves deleted
+        objects. This release fixes those faults, but it does not undo them. After
+        ``site.yml``, run a deep ``heal.yml`` and ``drift.yml``. If you replicate,
+        also run ``resync.yml`` and ``compare.yml``. ``docs/update.md`` has the commands.'
+      security_fixes:
+        - Red Hat's family gets Prometheus 3.13.5, a long-term support release, instead
+          of 3.5.0, which is no longer supported and lacks the fixes for CVE-2026-40179,
+          CVE-2026-42151 and CVE-2026-42154. The monitoring services restart once.
+          An air-gapped controller needs the new archive in its cache.
+        - server - ``NotAction`` withholds the deletion of versions, also with a replication
+          header (DATA-101).
+        - server - an account with only ``s3:CreateBucket`` could remove the object
+          lock and all other settings of an existing bucket, with the header ``x-minio-force-create``
+          (DATA-100). Run ``drift.yml`` to check your buckets.
+    fragments:
+      - addresses.yml
+      - backup-comes-back.yml
+      - host-changes.yml
+      - local-go.yml
+      - manual.yml
+      - prometheus-3-13.yml
+      - slow-parts.yml
+      - summary.yml
+      - tests.yml
+      - verify-services.yml
+      - vip-alerts.yml
+      - way-out.yml
+      - write-rules.yml
+    release_date: '2027-01-04'
