@@ -56,7 +56,7 @@ server-check: lab  ## Run gofmt, go vet and our Go tests with -race, on build/se
 server-race: lab  ## Build build/minio-race, the patched server with Go's race detector
 	@$(RUN) python -m patches.tools race
 
-molecule: $(if $(filter default images rocky% ubuntu%,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
+molecule: $(if $(filter default rocky% ubuntu%,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
 	@$(RUN) python -m tests.run molecule-$(SCENARIO)
 
 resilience: lab  ## Measure the client impact of faults and maintenance for docs/reference/downtime.md (hours; resumable)

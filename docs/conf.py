@@ -53,9 +53,6 @@ def menu() -> str:
 def add_menu(app: Sphinx, page: str, source: list[str]) -> None:
     if page == root_doc:
         source[0] += f"\n\n{menu()}\n"
-    elif source[0].startswith("# Moved: "):
-        # Such a page serves the links of earlier releases, and is in no menu.
-        source[0] = f"---\norphan: true\n---\n{source[0]}"
 
 
 def setup(app: Sphinx) -> None:

@@ -180,12 +180,6 @@ def role_defaults(role: str) -> dict[str, Any]:
     defaults: dict[str, Any] = {}
     for path in [*folder.glob("main.yml"), *folder.glob("main/*.yml")]:
         defaults |= yaml.safe_load(path.read_text()) or {}
-    for name, value in list(defaults.items()):
-        # A renamed variable has the default `{{ old_name | default(VALUE) }}`, so that its old name keeps working. Document only VALUE.
-        usual = re.fullmatch(r"{{ (?!ansible_)\w+ \| default\((.*)\) }}", str(value))
-        if usual:
-            literal = re.match(r"[\[{'\"\d]|true$|false$", usual[1])
-            defaults[name] = yaml.safe_load(usual[1]) if literal else f"{{{{ {usual[1]} }}}}"
     return defaults
 
 
@@ -193,7 +187,7 @@ def role_spec(role: str) -> dict[str, Any]:
     """Return the argument spec of a role's main entry point, without the private variables, whose names start with `__`."""
     path = ROOT / "roles" / role / "meta/argument_specs.yml"
     specs = yaml.safe_load(path.read_text())["argument_specs"]
-    # The role minio_cluster has no tasks, so its argument spec is named "cluster" instead of "main".
+    # The spec of minio_cluster is named "cluster", so that Ansible does not validate it before each role.
     spec = specs.get("main") or specs["cluster"]
     options = spec.get("options") or {}
     return {**spec, "options": {name: options[name] for name in options if name[:2] != "__"}}
@@ -229,15 +223,6 @@ def role_page(role: str, plays: list[tuple[str, dict[str, Any]]]) -> str:
         spec["short_description"],
         body + section("Variables", spec.get("options") or {}, role_defaults(role)),
     )
-
-
-def former_role_page(role: str) -> str:
-    """Render the README of a role that only forwards to its renamed successor. Galaxy rejects a collection in which a role has no README."""
-    (task,) = yaml.safe_load((ROOT / "roles" / role / "tasks/main.yml").read_text())
-    (successor,) = (value["name"] for key, value in task.items() if key.endswith("_role"))
-    link = f"[`{successor}`](../{successor.rpartition('.')[2]}/README.md)"
-    body = [f"Playbooks that use this name keep working. The role is now a part of {link}."]
-    return page(f"{COLLECTION}.{role}", "its tasks", "The former name of a role", body)
 
 
 def role_names(play: dict[str, Any]) -> list[str]:
@@ -370,7 +355,7 @@ def pages() -> dict[Path, str]:
     result: dict[Path, str] = dashboards.files() | runbook.files()
     index = [
         "See also [one list of all variables](variables.md), [the patch sets](patch_sets.md), [how the modules connect to a cluster](connection.md) and [which MinIO features are covered](coverage.md).",
-        "[The manual's index](../README.md#look-up) lists the tables of faults, limits and older updates.",
+        "[The manual's index](../README.md#look-up) lists the tables of faults and limits.",
         "",
     ]
     # Document only the public modules, which are those in the action group `minio`.
@@ -408,13 +393,6 @@ def pages() -> dict[Path, str]:
         index += wrap(
             f"- [`{COLLECTION}.{role}`](../../roles/{role}/README.md): {markdown(short)}", ""
         )
-    for tasks in (ROOT / "roles").glob("*/tasks/main.yml"):
-        if (readme := Path("roles") / tasks.parts[-3] / "README.md") not in result:
-            result[readme] = former_role_page(tasks.parts[-3])
-    index += [
-        "",
-        "`ansible-doc` also lists the internal modules, lookups and filters of the roles, and marks them as such.",
-    ]
     result[REFERENCE / "connection.md"] = plugin_page(
         "Connection", CONNECTION_SOURCE, {"doc": CONNECTION}
     )

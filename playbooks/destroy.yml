@@ -8,20 +8,22 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - name: Check the inventory, and load the shared defaults
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_preflight
+        tasks_from: inventory
+
     - name: Compare the confirmation with the cluster's name
       ansible.builtin.assert:
-        that: minio_destroy_confirm | default('') == __minio_destroy_cluster
+        that: minio_destroy_confirm == minio_cluster_name
         quiet: true
         success_msg: >-
-          Uninstalling the cluster {{ minio_destroy_confirm | default('') }}; the data
+          Uninstalling the cluster {{ minio_cluster_name }}; the data
           {{ 'is DELETED' if minio_server_destroy_data | default(false) | bool else 'stays on the drives' }}.
         fail_msg: >-
-          Nothing was changed. This playbook uninstalls the cluster {{ __minio_destroy_cluster }}. Confirm with
-          -e minio_destroy_confirm={{ __minio_destroy_cluster }} (current value: {{ minio_destroy_confirm | default('') | to_json }}).
+          Nothing was changed. This playbook uninstalls the cluster {{ minio_cluster_name }}. Confirm with
+          -e minio_destroy_confirm={{ minio_cluster_name }} (current value: {{ minio_destroy_confirm | to_json }}).
       run_once: true
-      vars:
-        # The cluster's name. The default of minio_cluster_name is repeated here, because this play loads no role and so has no role defaults.
-        __minio_destroy_cluster: "{{ minio_cluster_name | default(minio_server_cluster_name) | default('oracle1') }}"
 
 - name: Check connectivity and lock the cluster
   ansible.builtin.import_playbook: _begin.yml

@@ -28,7 +28,7 @@
       ansible.builtin.include_role:
         name: oracle1.minio.minio_operations
         tasks_from: accounts
-      when: minio_accounts | default(minio_care_accounts) | default([]) | length > 0
+      when: minio_accounts | default([]) | length > 0
 
 - name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml

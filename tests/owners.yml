@@ -7,17 +7,15 @@
 lint: [.ci/*, .config/*, .gitignore, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*, tests/certify.py]
 docs: ["*.md", "*LICENSE", docs/*]
 meta:
-  - "{.github,meta,tests/meta,tests/compat}/*"
+  - "{.github,meta,tests/meta}/*"
   - "{galaxy.yml,.pytest.ini,patches/tools/release.py}"
   - "roles/*/meta/{argument_specs,main}.yml"
-  # The aliases for the role names of earlier releases.
-  - roles/minio_{care,client,diagnose,release,topology,upgrade,verify}/*
 sanity: [plugins/doc_fragments/*, "plugins/filter/*.yml", tests/sanity/*, tests/config.yml]
 unit:
   - tests/unit/*
   - tests/{__init__,in_process,inputs,results,run,suites}.py
   - tests/owners.yml
-  - roles/minio_cluster/files/{certified,former}.yml
+  - roles/minio_cluster/files/certified.yml
   - plugins/plugin_utils/{_common,_output,_preflight}/*
   - plugins/{callback/*,filter/filters.py}
   - "patches/{tools/*,[0-9]*}"
@@ -135,7 +133,7 @@ molecule-changes:
 molecule-operations:
   - "{molecule/operations/*,docs/tls.md,roles/minio_tls/tasks/rotation.yml}"
   - playbooks/{drift.yml,migrate_to_silo.yml,rotate_*.yml,callback_plugins/*}
-  - roles/minio_operations/{tasks/accounts.yml,tasks/migrate.yml,defaults/main/accounts.yml}
+  - roles/minio_operations/{tasks/accounts.yml,defaults/main/accounts.yml}
 molecule-ordinary:
   - "{molecule/ordinary/*,tests/support/scenario/project.py,plugins/plugin_utils/_network/*,plugins/module_utils/_facts/firewalld.py}"
   - roles/minio_host/{tasks/firewalld.yml,tasks/ufw.yml,templates/firewalld.xml.j2}

@@ -134,9 +134,6 @@ EXTENDED = {
 RECORDED = SERVER | RELEASE | OTHERS | EXTENDED
 SUITES = {
     **RECORDED,
-    # Names that `make molecule` promises, and the scenarios that have their tests.
-    "molecule-tls": OTHERS["molecule-operations"],
-    "molecule-images": OTHERS["molecule-default"],
     # In sequence, so that the unpatched build reuses the Go packages that the default build compiled.
     "binaries": Suite([["sh", "-c", f"{BUILD % 'all'} && {BUILD % ''}"]]),
     # The shorter forms that `make test` runs. `import` is slow, and `lint` covers most of the other two.

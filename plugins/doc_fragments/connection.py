@@ -49,12 +49,6 @@ options:
     description: Whether to verify the server's TLS certificate.
     type: bool
     default: true
-  region:
-    description:
-      - Ignored, because the server reports its region. Kept for playbooks written for release
-        0.1.0.
-    type: str
-    default: us-east-1
   timeout:
     description: Seconds to wait for a response. The connect timeout is at most 10 seconds.
     type: float

@@ -46,8 +46,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _raw:
   description:
-    - One dictionary. C(values) maps variable names to values, and C(former) does so for variables
-      that only release 0.1.0 had. C(unknown) lists names that no release reads.
+    - One dictionary. C(values) maps variable names to values.
     - C(unresolved) maps each variable that could not be evaluated to the undefined name that it
       refers to, or to an empty string.
     - C(default) lists the shared variables that the inventory does not set.

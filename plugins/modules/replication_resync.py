@@ -25,7 +25,6 @@ options:
     type: list
     elements: str
     default: []
-    aliases: [bucket]
   action:
     description:
       - V(start) starts a resync for every target that has none running.

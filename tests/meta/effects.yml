@@ -259,8 +259,7 @@ diagnose minio_report:
   - [minio_diagnose_fail, true, failure, an earlier step failed]
 
 rotate_credentials minio_operations:
-  - [minio_accounts, &accounts [{access_key: old, successor: new}], apply.manifest, '"access_key": "new", "user": "ocr"']
-  - [minio_care_accounts, *accounts, apply.manifest, '"access_key": "new", "user": "ocr"']
+  - [minio_accounts, [{access_key: old, successor: new}], apply.manifest, '"access_key": "new", "user": "ocr"']
   - [minio_accounts_retire, true, service_account.state, absent, successor]
 
 heal minio_operations:

@@ -11,7 +11,6 @@ from collections.abc import Collection, Iterable
 from pathlib import PurePosixPath
 from typing import Any
 
-import yaml
 from ansible import constants
 from ansible.playbook.block import Block
 from ansible.playbook.handler import Handler
@@ -288,9 +287,6 @@ def defaults_unlike_specs(defaults: dict[str, Any], options: dict[str, Any]) -> 
             found.append(f"{name} has neither a default nor required: true")
         elif "{{" in str(defaults[name]) or "{%" in str(defaults[name]):
             said = str(option.get("default", "")).strip()
-            former = re.fullmatch(r"{{ \w+ \| default\((.*)\) }}", str(defaults[name]))
-            if former and yaml.safe_load(former[1]) == option.get("default"):
-                continue
             if said != str(defaults[name]).strip() and (
                 "{{" in said or not isinstance(option.get("default", ""), str)
             ):

@@ -34,7 +34,7 @@ OF_HOSTS = {
     "run_lock",
     "running_servers_info",
     "server_info",
-    "server_tuning",
+    "variable_names",
     "standby",
     "benchmark",
     "drive_speed",

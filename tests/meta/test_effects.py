@@ -29,6 +29,12 @@ OPTIONS = {
     for name, option in repository.public_options(role).items()
 }
 
+# These locate the files of version 0.1.0. tests/unit/former/test_stored_secrets.py has their effect.
+STORED = {
+    *("minio_configure_secrets_dir", "minio_tls_ca_dir", "minio_tls_ca_passphrase"),
+    *(f"minio_backup_recipient_{part}" for part in ("file", "key_file", "passphrase")),
+}
+
 
 class Row(NamedTuple):
     playbook: str
@@ -128,7 +134,7 @@ def test_start_keeps_a_node_drained_that_only_the_load_balancers_list() -> None:
 
 
 def test_every_public_variable_has_a_row() -> None:
-    missing = sorted(OPTIONS.keys() - {row.variable for row in ROWS})
+    missing = sorted(OPTIONS.keys() - {row.variable for row in ROWS} - STORED)
     repository.agree([f"{name}: add its effect to tests/meta/effects.yml" for name in missing])
 
 
@@ -137,19 +143,3 @@ def test_rows_use_valid_values() -> None:
         if row.variable in OPTIONS:
             validator = ArgumentSpecValidator({row.variable: OPTIONS[row.variable]})
             assert not validator.validate({row.variable: row.value}).error_messages, row
-
-
-@pytest.mark.parametrize(
-    ("variable", "value", "expected", "message"),
-    [
-        ("minio_heal_scan", "normal", "normal", "the default has"),
-        ("minio_heal_scan", "deep", "", "the default has"),
-        ("minio_heal_scan", "deep", "not other", "the default has"),
-        ("minio_unused", "deep", "deep", "lacks this effect"),
-    ],
-)
-def test_row_that_only_mentions_a_variable_fails(
-    variable: str, value: str, expected: str, message: str
-) -> None:
-    with pytest.raises(AssertionError, match=message):
-        check(Row("heal", "minio_operations", variable, value, "heal.scan_mode", expected))

@@ -41,9 +41,8 @@ INVENTORIES = (
     "inventory",
     *(f"inventories/{name}" for name in ("prod", "backup", "adopted", "paris", "drill")),
 )
-# Valid variables that no argument spec declares. minio_destroy_confirm is an input of destroy.yml,
-# and move.yml passes minio_move_step to the user's own tasks.
-FURTHER = {"minio_destroy_confirm", "minio_move_step"}
+# move.yml passes this variable to the user's own tasks. No argument spec declares it.
+FURTHER = {"minio_move_step"}
 GROUPS = {"minio_decommissioned", "minio_exporters", "minio_leaving", "minio_old"}
 PART = "minio_configure_manifest_"
 # Ansible's commands and their argument parsers.
@@ -87,8 +86,6 @@ def names() -> frozenset[str]:
         options()
         | set(repository.roles())
         | files
-        # Also accept the variable names of earlier releases of the collection.
-        | set(re.findall(r"minio_\w+", repository.text("roles/minio_cluster/files/former.yml")))
         | tags
         | GROUPS
         | {"minio_server", "minio_lb", "minio_monitoring"}
@@ -342,6 +339,8 @@ def test_every_variable_named_in_docs_comments_or_messages_exists() -> None:
         )
         if path.endswith((".md", ".yml", ".py"))
         and path not in ("docs/reference/downtime.md", "plugins/module_utils/_report/panels.py")
+        # These give examples of unknown names.
+        and path not in ("docs/reference/checks.md", "plugins/plugin_utils/_preflight/names.py")
     ]
     agree(faults(texts, unknown))
     panels = repository.text("plugins/module_utils/_report/panels.py")

@@ -10,7 +10,7 @@ from tests.meta import repository, rules
 from tests.meta.repository import agree, faults
 
 # The files that still break the rule. Do not add entries.
-LEFT = {"tests/compat/interface.py", "tests/releases.py"}
+LEFT = {"tests/releases.py"}
 
 
 def test_no_file_edits_the_import_path_or_imports_from_conftest() -> None:

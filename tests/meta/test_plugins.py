@@ -37,7 +37,7 @@ OWN_EXITS = {
     "lb_drain": "writes files on a balancer",
     "server_restart": "restarts a node",
     "server_info": "reads a process",
-    "server_tuning": "sets a host's kernel parameters",
+    "variable_names": "reads the run's variables",
     "running_servers_info": "reads processes",
     "redundancy_info": "queries one node",
     "heal_bucket_settings": "queries each node, from a node",
@@ -67,7 +67,6 @@ ON_NODES = {
     "running_servers_info",
     "server_restart",
     "server_info",
-    "server_tuning",
 }
 
 PREFIX = f"ansible_collections.{repository.COLLECTION}."

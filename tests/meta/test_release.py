@@ -160,7 +160,10 @@ def test_tarball_has_every_page_that_its_messages_and_comments_name(
     shipped: dict[str, str],
 ) -> None:
     named = {
-        page for text in shipped.values() for page in re.findall(r"(?<![\w/])docs/[\w/]+\.md", text)
+        page
+        for path, text in shipped.items()
+        if path != "changelogs/changelog.yaml"
+        for page in re.findall(r"(?<![\w/])docs/[\w/]+\.md", text)
     }
     assert "docs/other_builds.md" in named
     repository.agree(sorted(named - set(shipped)))

@@ -94,7 +94,7 @@ def test_role_has_its_required_files_and_metadata(role: str) -> None:
         "meta/argument_specs.yml",
         "meta/main.yml",
         "README.md",
-        *([] if shared else ["tasks/main.yml"]),
+        "tasks/main.yml",
     } <= present
     info = repository.role_file(role, "meta/main.yml")
     assert info["dependencies"] == (

@@ -7,13 +7,11 @@ import re
 import subprocess
 from functools import partial
 
-import pytest
 import yaml
 from packaging.requirements import Requirement
 
 from tests.meta import repository, rules
 from tests.meta.repository import agree, faults
-from tests.releases import COMMITS
 
 READ = (".md", ".yml", ".yaml", ".py", ".j2", ".txt", ".json", ".toml", ".cfg", ".sh", ".go")
 # The files whose text is checked. tests/meta is exempt, because its tests use the forbidden words as examples.
@@ -81,40 +79,6 @@ def test_doc_headings_named_in_links_and_messages_exist() -> None:
             if title not in headings(to).values()
         ]
     agree(found)
-
-
-def released(commit: str, pattern: str) -> set[str]:
-    """Return the matches in the files of a release that print messages, or that users copy."""
-    places = ("plugins", "roles", "playbooks", "inventories", "lab", "Makefile")
-    command = ["git", "grep", "-IhoE", pattern, commit, "--", *places]
-    return set(subprocess.check_output(command, cwd=repository.ROOT, text=True).splitlines())
-
-
-# `make test` also runs in a clone without the history.
-@pytest.mark.nightly
-@pytest.mark.parametrize("commit", COMMITS.values(), ids=list(COMMITS))
-def test_pages_and_anchors_that_a_release_names_still_exist(commit: str) -> None:
-    """Hosts keep their messages and runbook until the update. Leave a page "# Moved: ..." or a heading behind."""
-    links = released(commit, r"docs/[a-z0-9_/]+\.md(#[a-z0-9-]+)?")
-    assert "docs/tls.md" in links, "the search for links is broken"
-    agree(
-        [
-            f"{page}{mark}{anchor} is gone"
-            for page, mark, anchor in sorted(link.partition("#") for link in links)
-            if page not in repository.files() or anchor and anchor not in headings(page)
-        ]
-    )
-
-
-# The alerts of 0.1.0 link to no page of the manual.
-@pytest.mark.nightly
-@pytest.mark.parametrize("version", [version for version in COMMITS if version != "0.1.0"])
-def test_alerts_of_a_release_still_have_their_section(version: str) -> None:
-    calls = released(COMMITS[version], r"alert\('[A-Z]\w+")
-    alerts = {call.partition("'")[2].lower() for call in calls}
-    assert "minionodedown" in alerts, "the search for alerts is broken"
-    # The heartbeat goes to an outside service, and to no person.
-    assert alerts - headings("docs/alerts.md").keys() <= {"minioheartbeat"}
 
 
 def test_doc_files_named_anywhere_in_the_repository_exist() -> None:

@@ -101,16 +101,11 @@ def test_connection_options_are_read_from_environment_variables(server, tmp_path
     assert "drives_online: 4" in output or '"drives_online": 4' in output
 
 
-def test_tasks_written_for_collection_version_0_1_0_still_run(server, tmp_path):
-    """The tasks use old module and option names, and a secret file in the format of 0.1.0."""
+def test_apply_uses_the_secret_file_that_version_0_1_0_stored(server, tmp_path):
     name, secrets = server.new("former"), tmp_path / "secrets"
     secrets.mkdir()
     (secrets / f"user-{name}").write_text("a-secret-of-release-0-1-0\n")
     tasks = [
-        {"oracle1.minio.info": {"region": "us-east-1"}},
-        {"oracle1.minio.export": {"kinds": ["policies"]}},
-        {"oracle1.minio.bucket": {"name": name, "region": "us-east-1"}},
-        {"oracle1.minio.replication_resync": {"bucket": name, "action": "status"}},
         {
             "oracle1.minio.apply": {
                 "secrets_dir": str(secrets),

@@ -39,7 +39,6 @@ CONNECTION: dict[str, dict[str, Any]] = {
     "ca_content": {"type": "str"},
     "proxy_command": {"type": "str", "fallback": _from("PROXY_COMMAND")},
     "validate_certs": {"type": "bool", "default": True},
-    "region": {"type": "str", "default": "us-east-1"},
     "timeout": {"type": "float", "default": 30},
     "retries": {"type": "int", "default": 4},
 }
@@ -50,9 +49,7 @@ def arguments(module: AnsibleModule) -> dict[str, Any]:
 
     The certificates in ca_content are written to a temporary file, which becomes ca_path.
     """
-    found = {
-        name: module.params[name] for name in CONNECTION if name not in ("ca_content", "region")
-    }
+    found = {name: module.params[name] for name in CONNECTION if name != "ca_content"}
     if module.params["ca_content"]:
         found["ca_path"] = in_file(module, module.params["ca_content"])
     return found

@@ -22,7 +22,7 @@ from .reading import WINDOW, damaged
 from .versions import SHOWN, Bucket, Version, some
 
 SPEC: dict[str, dict[str, Any]] = {
-    "buckets": {"type": "list", "elements": "str", "default": [], "aliases": ["bucket"]},
+    "buckets": {"type": "list", "elements": "str", "default": []},
     "action": {
         "type": "str",
         "choices": ["start", "complete", "initial_sync", "status"],

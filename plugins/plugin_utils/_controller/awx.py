@@ -12,6 +12,7 @@ from typing import Any
 
 import yaml
 
+from .._preflight import names
 from .._secrets.derive import MASTER
 
 # AWX returns this placeholder instead of a secret. Sending it back keeps the stored secret.
@@ -101,6 +102,12 @@ def problems(
         "would get a different secret. Choose a value that YAML reads as a string"
         for name, value in secrets.items()
         if not _survives_yaml(name, str(value))
+    ]
+    said += [
+        f"every job would refuse {name} of minio_awx_secrets as a misspelt {names.nearest(name)}. "
+        f"If the variable is your own, rename it, for example to vault_{name}"
+        for name in secrets
+        if names.is_refused(name, extra=True)
     ]
     if inventory.startswith(("/", "..")):
         said.append(

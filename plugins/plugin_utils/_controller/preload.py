@@ -18,7 +18,7 @@ from typing import TypeVar
 from ansible.plugins.loader import lookup_loader, test_loader
 
 from .._common.tables import table
-from .._preflight import former, specs
+from .._preflight import specs
 
 T = TypeVar("T")
 
@@ -66,7 +66,6 @@ def _load() -> None:
     for name in CODE:
         import_module(name, __package__)
     table("releases.yml")
-    former.former()
     specs.specs()
     # Exclude the loaded objects from garbage collection. Otherwise the garbage collector of each
     # forked Ansible worker would touch them all, and the kernel would copy their memory pages.

@@ -8,7 +8,6 @@ No message contains the value of a secret.
 
 from __future__ import annotations
 
-import difflib
 import functools
 import re
 from collections.abc import Mapping, Sequence
@@ -18,13 +17,10 @@ from ansible.errors import AnsibleError
 from jinja2 import Undefined, UndefinedError
 
 from . import rules
-from .former import check_former, former, former_names
-from .specs import LIMITS, Data, defaults, known
+from .specs import LIMITS, MANIFEST, Data, defaults, known
 from .values import check_value, is_type
 
 ADDRESS = "ansible_host"
-# Prefix of the manifest variables. The filter manifest_problems validates them, not this file.
-MANIFEST = "minio_configure_manifest"
 # Prefix of the variables that only awx.yml reads. Preflight skips them, because they refer to
 # secrets that are undefined inside an AWX job.
 AWX = "minio_awx_"
@@ -33,34 +29,18 @@ ELSEWHERE = re.compile(
     r"minio_(cluster_name|master_secret|server_(hosts|drives|pools|parity|settings|root_user|root_password|api_port|console_port)"
     r"|tls_source|lb_port|lb_console_port|release)"
 )
-# Matches a Jinja expression that was left unevaluated in a value. It does not match the Go
-# templates in Alertmanager settings, which also use {{ }}.
-EXPRESSION = re.compile(r"\{\{-?\s*(?!end\b|else\b)[a-z_]\w*(?:[.\[(]|\s*[|}~+])")
 
 
 def collect(variables: Data, written: Data | None = None) -> dict[str, Any]:
     """Evaluate one host's minio_* variables and ansible_host.
 
-    Returns `values` by name; `unknown` names; `former`, the values of variables from earlier
-    releases; `unresolved`, each variable that could not be evaluated with the undefined name (or
-    ""); and `default`, the shared variables that still have their default.
+    Returns `values` by name; `unresolved`, each variable that could not be evaluated with the
+    undefined name (or ""); and `default`, the shared variables that still have their default.
     `written`: the same variables with their templates unevaluated.
     """
-    found: dict[str, Any] = {
-        "values": {},
-        "unknown": [],
-        "former": {},
-        "unresolved": {},
-        "default": [],
-    }
+    found: dict[str, Any] = {"values": {}, "unresolved": {}, "default": []}
     for name in variables:
-        if name != ADDRESS and (not name.startswith("minio_") or name.startswith(MANIFEST)):
-            continue
-        there = name in known() or name == ADDRESS
-        if not there and name not in former_names():
-            found["unknown"].append(name)
-            continue
-        if name.startswith(AWX):
+        if name != ADDRESS and (name not in known() or name.startswith((MANIFEST, AWX))):
             continue
         if name in defaults() and defaults()[name] == (written or variables)[name]:
             found["default"].append(name)
@@ -70,7 +50,7 @@ def collect(variables: Data, written: Data | None = None) -> dict[str, Any]:
             undefined = re.search(r"'(?!ansible_)(\w+)' is undefined", str(error))
             found["unresolved"][name] = undefined.group(1) if undefined else ""
         else:
-            found["values" if there else "former"][name] = value
+            found["values"][name] = value
     return found
 
 
@@ -82,10 +62,6 @@ def _plain(value: Any) -> Any:
         return [_plain(item) for item in value]
     if isinstance(value, Undefined):
         raise UndefinedError(value._undefined_message)
-    if isinstance(value, str) and EXPRESSION.search(value):
-        # The value still contains Jinja, so treat it as undefined. Before version 2.19,
-        # ansible-core returns a template with an undefined variable as is, without an error.
-        raise AnsibleError("a template")
     return value
 
 
@@ -102,13 +78,6 @@ def check(
         limits = found["values"].get(LIMITS)
         values = {
             **found["values"],
-            # Collection version 0.1.0 had one variable per alert threshold. Validate those as keys
-            # of minio_prometheus_limits.
-            **{
-                f"{LIMITS}.{name.removeprefix('minio_prometheus_')}": value
-                for name, value in found["former"].items()
-                if former()["renamed"].get(name) == LIMITS and value != ""
-            },
             **{
                 f"{LIMITS}.{name}": value
                 for name, value in (limits if isinstance(limits, dict) else {}).items()
@@ -133,8 +102,7 @@ def check(
         rules.check_backup_host(values, groups.get("minio_decommissioned") or [], problems)
         rules.check_networks(valid, values, problems)
         rules.check_monitoring(set(valid), values, problems)
-        _check_names(found, problems, warnings)
-        check_former(found["former"], problems, warnings)
+        _check_unresolved(found, problems, warnings)
         rules.check_ports(host, everything, groups, problems)
     return list(dict.fromkeys(problems)), list(dict.fromkeys(warnings))
 
@@ -150,13 +118,7 @@ def _defaults() -> dict[str, Any]:
     }
 
 
-def _check_names(found: Data, problems: list[str], warnings: list[str]) -> None:
-    for name in found["unknown"]:
-        near = difflib.get_close_matches(name, known(), n=1, cutoff=0.8)
-        warnings.append(
-            f"no role reads {name}, so the variable has no effect; "
-            f"{f'did you mean {near[0]}?' if near else 'check its spelling or remove it'}"
-        )
+def _check_unresolved(found: Data, problems: list[str], warnings: list[str]) -> None:
     for name, missing in found["unresolved"].items():
         if missing:
             problems.append(

@@ -16,6 +16,8 @@ from ansible.plugins.filter.core import to_bool
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 # The variable with the alert thresholds. Each of its keys is validated like a separate variable.
 LIMITS = "minio_prometheus_limits"
+# Prefix of the manifest variables. The filter manifest_problems validates them.
+MANIFEST = "minio_configure_manifest"
 # The role that defines the variables shared by all other roles.
 SHARED = "minio_cluster"
 ROLE = "minio_preflight"

@@ -16,7 +16,7 @@ from ansible import constants
 from ansible.errors import AnsibleError
 
 from .._manifest.manifest_file import Loader
-from .options import MANIFEST
+from .specs import MANIFEST
 
 # The keys that lead to a value, and where the last one is written.
 Definition = tuple[tuple[str, ...], str]

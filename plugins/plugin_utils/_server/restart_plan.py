@@ -305,32 +305,6 @@ def _by_sides(
     return rounds
 
 
-def pool_switch(
-    states: States,
-    nodes: Sequence[str],
-    new: Sequence[str] = (),
-    assume_due: bool = False,
-    plan: Mapping[str, Any] | None = None,
-) -> dict[str, Any]:
-    """The deprecated filter pool_switch, which plans the restarts that add or remove a pool."""
-    running = [node for node in nodes if (states.get(node) or {}).get("running")]
-    down = [node for node in nodes if node not in running]
-    due = [
-        node for node in running if states[node]["restart_due"] or (assume_due and node not in new)
-    ]
-    rounds = _by_sides(nodes, new, down, due, plan["pools"] if plan else [])
-    keys = ("drained", "wait_for", "waiting", "behind", "changes_sides")
-    return {
-        "start": [node for node in down if node in new],
-        "rounds": [
-            {"node": item.nodes[0], **{key: getattr(item, key) for key in keys}}
-            for item in rounds
-            if item.kind == "alone"
-        ],
-        "problems": _stopped([node for node in down if node not in new]),
-    }
-
-
 def _stopped(nodes: Sequence[str]) -> list[str]:
     """The error message that a pool cannot be added or removed while the given nodes are down."""
     text = f"{', '.join(nodes)} {'does' if len(nodes) == 1 else 'do'} not run"

@@ -116,11 +116,6 @@ def check_content(drive: Facts, name: str, expected: Any, deployment: Any) -> li
     return []
 
 
-def drive_identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> dict[str, str]:
-    """The deprecated filter drive_identity: the deployment and drive IDs that a drive must have."""
-    return dict(zip(("deployment", "drive"), _identity(plan, hosts, name)))
-
-
 def _identity(plan: Facts, hosts: Mapping[str, Facts], name: str) -> tuple[str, str]:
     """Return the deployment ID and drive ID that MinIO expects of the drive `name` (host:path).
 

@@ -1,10 +1,8 @@
 ---
-# Variables that all roles share. Every other role depends on this one, which installs nothing. A
-# default of the form `old_name | default(...)` keeps a variable name of collection version 0.1.0
-# working (files/former.yml).
+# Variables that all roles share. Every other role depends on this one, which installs nothing.
 
 # Name of the cluster. It is used in certificates and generated credentials, as the mc alias, and to confirm destroy.yml.
-minio_cluster_name: "{{ minio_server_cluster_name | default('oracle1') }}"
+minio_cluster_name: oracle1
 
 # --- Credentials (docs/credentials.md) ---------------------------------------------------------------------------------
 
@@ -23,6 +21,15 @@ minio_drill: false
 # The root credentials of the cluster.
 minio_server_root_user: "{{ minio_cluster_name }}-root"
 minio_server_root_password: "{{ lookup('oracle1.minio.secret', 'root') }}"
+
+# Only for a cluster that version 0.1.0 installed: where the controller has its secrets, private CA and backup key. Empty means .secrets, .pki and
+# .backup beside the inventory.
+minio_configure_secrets_dir: ""
+minio_tls_ca_dir: ""
+minio_tls_ca_passphrase: ""
+minio_backup_recipient_file: ""
+minio_backup_recipient_key_file: ""
+minio_backup_recipient_passphrase: ""
 
 # --- Nodes -------------------------------------------------------------------------------------------------------------
 
@@ -98,7 +105,7 @@ minio_firewall: enforce
 minio_firewall_zones: []
 
 # CIDRs that are allowed to use the consoles, the admin API, Prometheus, Alertmanager and Grafana. The cluster's own hosts are always allowed.
-minio_admin_networks: "{{ minio_lb_admin_networks | default(ansible_facts | oracle1.minio.own_networks) }}"
+minio_admin_networks: "{{ ansible_facts | oracle1.minio.own_networks }}"
 
 # CIDRs that are allowed to connect directly to the nodes, bypassing the load balancers. The cluster's own hosts are always allowed.
 minio_server_networks: []
@@ -149,11 +156,9 @@ minio_no_proxy: []
 # --- How the controller talks to the cluster ---------------------------------------------------------------------------
 
 # S3 and admin API endpoints, tried in order. The default is the VIP, else all load balancers, else all nodes.
-minio_api_endpoint: >-
-  {{ [minio_configure_endpoint] if minio_configure_endpoint is defined
-  else __minio_entries | map('oracle1.minio.url', __minio_scheme, __minio_entry_port) | list }}
-minio_api_access_key: "{{ minio_configure_access_key | default(minio_server_root_user) }}"
-minio_api_secret_key: "{{ minio_configure_secret_key | default(minio_server_root_password) }}"
+minio_api_endpoint: "{{ __minio_entries | map('oracle1.minio.url', __minio_scheme, __minio_entry_port) | list }}"
+minio_api_access_key: "{{ minio_server_root_user }}"
+minio_api_secret_key: "{{ minio_server_root_password }}"
 
 # If the controller can reach the hosts only by SSH: a command that tunnels a connection to host %h and port %p, for example "ssh -W %h:%p
 # ops@minio1".
@@ -169,6 +174,9 @@ minio_lock_timeout: 60
 # Hosts that were removed from the inventory and will never be reachable again. Run site.yml once with their names here, so that later runs stop trying to
 # uninstall services from them.
 minio_forget_hosts: []
+
+# destroy.yml runs only if this is the cluster's name. Give it with -e.
+minio_destroy_confirm: ""
 
 # --- Monitoring --------------------------------------------------------------------------------------------------------
 

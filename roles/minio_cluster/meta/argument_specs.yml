@@ -2,7 +2,9 @@
 argument_specs:
   cluster:
     short_description: Variables that all roles share
-    description: This role has no tasks. All other roles depend on it, so that you set each of these variables only once.
+    description: >-
+      All other roles depend on this role, so that you set each of these variables only once. Its only task stops the run if the name of a
+      variable is misspelt.
     options:
       minio_cluster_name:
         description: Name of the cluster. All generated credentials and certificates depend on it, so it cannot be changed later.
@@ -46,6 +48,32 @@ argument_specs:
           Password of the root user. Changing the root name or password restarts all nodes at once, because the nodes authenticate to each other with
           them.
         type: str
+        no_log: true
+      minio_configure_secrets_dir:
+        description: Directory on the controller with the secrets that version 0.1.0 generated. Empty means C(.secrets) beside the inventory.
+        type: str
+        default: ''
+      minio_tls_ca_dir:
+        description: Directory on the controller with the private CA that version 0.1.0 created. Empty means C(.pki) beside the inventory.
+        type: str
+        default: ''
+      minio_tls_ca_passphrase:
+        description: Passphrase of the key in O(minio_tls_ca_dir).
+        type: str
+        default: ''
+        no_log: true
+      minio_backup_recipient_file:
+        description: Certificate with which version 0.1.0 encrypted backups. Empty means C(.backup/recipient.crt) beside the inventory.
+        type: str
+        default: ''
+      minio_backup_recipient_key_file:
+        description: Private key of O(minio_backup_recipient_file). Empty means C(.backup/recipient.key) beside the inventory.
+        type: str
+        default: ''
+      minio_backup_recipient_passphrase:
+        description: Passphrase of O(minio_backup_recipient_key_file).
+        type: str
+        default: ''
         no_log: true
       minio_server_drives:
         description:
@@ -401,6 +429,10 @@ argument_specs:
         type: int
         default: 60
         version_added: 1.2.0
+      minio_destroy_confirm:
+        description: The name of the cluster, to confirm C(destroy.yml).
+        type: str
+        default: ''
       minio_forget_hosts:
         description: Removed hosts that will never be reachable again. Run C(site.yml) once with their names here to stop the reminders about them.
         type: list

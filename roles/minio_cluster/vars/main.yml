@@ -58,15 +58,12 @@ __minio_tls_ca: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, p
 
 # Connection options for all modules that call the S3 or admin API.
 __minio_api:
-  # The API endpoint. If the inventory sets a variable that is no longer supported, undef() fails the task, even in playbooks that skip preflight.
-  endpoint: "{{ undef(hint=__minio_refused) if __minio_refused else minio_api_endpoint }}"
+  endpoint: "{{ minio_api_endpoint }}"
   access_key: "{{ minio_api_access_key }}"
   secret_key: "{{ minio_api_secret_key }}"
   # The CA bundle for API calls. It includes minio_tls_extra_authorities, because some modules also connect to replication peers.
   ca_content: "{{ __minio_ca and __minio_ca ~ '\n' ~ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"
-# Error message about variables of collection version 0.1.0 that are no longer supported. Empty if the inventory has none.
-__minio_refused: "{{ query('ansible.builtin.varnames', '^minio_') | oracle1.minio.refused_variables }}"
 # MinIO admin credentials for modules that run on the nodes. Empty if the admin is MinIO's root user: the modules then read the
 # root credentials from the running MinIO process.
 __minio_administrator: >-

@@ -298,10 +298,6 @@ argument_specs:
     short_description: Internal. Check every object and repair missing or damaged parts
     description: For the roles and playbooks of this collection.
 
-  migrate:
-    short_description: Internal. Switch all nodes to another distribution of MinIO at once
-    description: For the roles and playbooks of this collection.
-
   move:
     short_description: Internal. Copy the old cluster's drives to the new nodes, and optionally cut over
     description: For the roles and playbooks of this collection.

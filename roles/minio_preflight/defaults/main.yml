@@ -18,4 +18,4 @@ minio_preflight_clock_skew: 2
 minio_preflight_key_moved: false
 
 # IDs of security advisories and data integrity faults to hide from preflight's output (CVE-..., GHSA-..., SN-..., DATA-...).
-minio_preflight_accept_advisories: "{{ minio_release_accept_advisories | default([]) }}"
+minio_preflight_accept_advisories: []

@@ -281,11 +281,7 @@ __minio_prometheus_removal: >-
   + __minio_prometheus_collector_units) }}
 
 # Alert thresholds: the defaults below, overridden by minio_prometheus_limits. Each name states its unit.
-__minio_prometheus_limits: "{{ __minio_prometheus_usual_limits | combine(__minio_prometheus_former_limits, minio_prometheus_limits) }}"
-# Thresholds set in the style of collection version 0.1.0, with one variable each, such as minio_prometheus_heal_hours. These variables still work.
-__minio_prometheus_former_limits: >-
-  {%- set variables = __minio_prometheus_usual_limits | map('regex_replace', '^', 'minio_prometheus_') -%}
-  {{ dict(__minio_prometheus_usual_limits | zip(query('ansible.builtin.vars', *variables, default='')) | rejectattr('1', 'eq', '')) }}
+__minio_prometheus_limits: "{{ __minio_prometheus_usual_limits | combine(minio_prometheus_limits) }}"
 __minio_prometheus_usual_limits:
   capacity_warning_percent: 80
   capacity_critical_percent: 90

@@ -242,10 +242,6 @@ argument_specs:
     short_description: Internal. Copy a release to the node and verify its checksum and version
     description: For the roles and playbooks of this collection.
 
-  prove:
-    short_description: Internal. Alias of verify_binary
-    description: For the roles and playbooks of this collection.
-
   switch:
     short_description: Internal. Activate a release that is on the nodes, and restart them
     description: For the roles and playbooks of this collection.

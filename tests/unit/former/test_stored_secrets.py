@@ -178,3 +178,20 @@ def test_backup_encrypted_by_release_0_1_0_can_still_be_decrypted(tmp_path: Path
         restore.opened(archive, own.key, None)
     params = {"key": None, "key_path": str(RELEASED / ".backup/recipient.key")}
     assert restore.opened(archive, restore._keys(params), None).about["cluster"] == "oracle1"
+
+
+def test_backup_key_is_read_from_another_place_with_its_passphrase(tmp_path: Path) -> None:
+    plain = serialization.load_pem_private_key(recipient(RELEASED).key.encode(), None)
+    locked = serialization.BestAvailableEncryption(b"a passphrase")
+    pem, pkcs8 = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8
+    (tmp_path / "key").write_bytes(plain.private_bytes(pem, pkcs8, locked))
+    overrides = {
+        "minio_backup_recipient_file": str(RELEASED / ".backup/recipient.crt"),
+        "minio_backup_recipient_key_file": str(tmp_path / "key"),
+        "minio_backup_recipient_passphrase": "a passphrase",
+    }
+    former = Files(*inventory(tmp_path, overrides)).recipient()
+    key = private_ca.recipient(MASTER, "oracle1", 1, former).key
+    assert (
+        restore.opened(str(RELEASED / "cluster.tar.cms"), key, None).about["cluster"] == "oracle1"
+    )

@@ -368,20 +368,6 @@ def test_same_invalid_variable_on_several_hosts_is_reported_once():
     )
 
 
-@pytest.mark.parametrize(
-    ("name", "hint"),
-    [
-        ("minio_prometheus_retention", "did you mean minio_prometheus_retention_time?"),
-        ("minio_grafana_colour_of_everything", "check its spelling or remove it"),
-    ],
-)
-def test_misspelt_or_unknown_minio_variable_causes_a_warning(name, hint):
-    assert check(**{name: 1}) == (
-        [],
-        [f"no role reads {name}, so the variable has no effect; {hint}"],
-    )
-
-
 class Templates(dict):
     """Fake host variables: reading any of them raises Ansible's error for an undefined variable."""
 

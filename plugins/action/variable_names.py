@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Fails if a variable's name is misspelt. It runs on the controller, and connects to no host."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.names import problems
+
+# Other hosts of the inventory, such as those of applications, may have any variable.
+GROUPS = (
+    "minio_server",
+    "minio_lb",
+    "minio_monitoring",
+    "minio_exporters",
+    "minio_decommissioned",
+)
+ADVICE = (
+    "If a variable is your own, rename it, for example to my_minio_NAME. Ours are listed in "
+    "docs/reference/variables.md, and the renamed and removed ones in the changelog."
+)
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(
+        self, tmp: str | None = None, task_vars: dict[str, Any] | None = None
+    ) -> dict[str, Any]:
+        result = {**super().run(tmp, task_vars), "changed": False}
+        variables = task_vars or {}
+        groups, hostvars = variables["groups"], variables["hostvars"]
+        members = [host for group in GROUPS for host in groups.get(group, [])]
+        hosts = {host: set(hostvars[host]) for host in {*members, *variables["ansible_play_hosts"]}}
+        # hostvars lacks the variables of the play and of the role, which hold for all hosts.
+        shared = variables.keys() - set(hostvars[variables["inventory_hostname"]])
+        found = problems(
+            self._task.get_variable_manager().extra_vars.keys(),
+            {host: names | shared for host, names in hosts.items()},
+        )
+        if not found:
+            return result
+        lines = ["Nothing was changed. Correct these variables:", *(f"- {one}" for one in found)]
+        return {**result, "failed": True, "msg": "\n".join([*lines, ADVICE])}

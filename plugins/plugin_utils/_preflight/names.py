@@ -1,0 +1,122 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tell a misspelt variable of this collection from a variable of the user's own."""
+
+from __future__ import annotations
+
+import functools
+import re
+from collections.abc import Collection, Iterable, Mapping
+from difflib import SequenceMatcher
+
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
+
+from .specs import MANIFEST, known, specs
+
+PREFIX = "minio_"
+# Some of our names begin with these words, but so do those of applications: minio_secret_key.
+COMMON = {"admin", "http", "master", "no", "secret"}
+# Without this prefix, minio_care_accounts would pass as the user's own, and rotate nothing.
+RESERVED = {"care"}
+# These words are one letter away from api, lb and vpn, but are no typos: minio_app_endpoint.
+FOREIGN = {"app", "apps", "db", "vpc"}
+# move.yml passes this variable to the user's tasks, which may call our roles.
+PASSED_ON = "minio_move_step"
+# Ansible's name for the part of `-e` that is no NAME=VALUE pair.
+LEFT_OVER = "_raw_params"
+
+
+def problems(extra: Collection[str], hosts: Mapping[str, Iterable[str]]) -> list[str]:
+    """Describe each variable that must stop the run. No value is read, so no secret is shown.
+
+    `extra`: the names from -e, which is also how AWX passes surveys and credentials.
+    `hosts`: the names that each host sees.
+    """
+    found = [
+        f"{name} (given with -e, or by AWX) is unknown; did you mean {nearest(name)}?"
+        for name in sorted(extra)
+        if is_refused(name, extra=True)
+    ]
+    if LEFT_OVER in extra:
+        found.append(
+            "-e has text that is no NAME=VALUE pair; quote a value with spaces twice, as in "
+            "-e \"NAME='two words'\", and give a file as -e @FILE"
+        )
+    places: dict[str, list[str]] = {}
+    for host, names in hosts.items():
+        for name in names:
+            if name not in extra and is_refused(name):
+                places.setdefault(name, []).append(host)
+    for name, there in sorted(places.items()):
+        where = "" if len(there) == len(hosts) else f" (set for {join(sorted(there))})"
+        found.append(f"{name}{where} is unknown; did you mean {nearest(name)}?")
+    return found
+
+
+@functools.cache
+def is_refused(name: str, extra: bool = False) -> bool:
+    """Whether no role reads the variable, although the user must have meant one of ours."""
+    if name in _ours() or name.startswith(("__", MANIFEST)):
+        return False
+    if extra and (name.lower().startswith(PREFIX) or _lacks_prefix(name)):
+        return True
+    first, *words = _words(name) or [""]
+    if name == PASSED_ON or not _is_slip(first[:5], "minio") or FOREIGN & {*words[:1]}:
+        return False
+    is_under_prefix = first == "minio" and len(words) > 1 and words[0] in _subjects()
+    return is_under_prefix or any(_is_near(name, ours) for ours in _ours())
+
+
+def nearest(name: str) -> str:
+    return max(sorted(known()), key=lambda ours: (_is_near(name, ours), _likeness(name, ours)))
+
+
+@functools.cache
+def _ours() -> frozenset[str]:
+    return frozenset(name for name in known() if "." not in name)
+
+
+@functools.cache
+def _subjects() -> set[str]:
+    """The words that make up our prefixes, such as `lb` of minio_lb_port."""
+    return {words[1] for words in map(_words, _ours()) if len(words) > 2} - COMMON | RESERVED
+
+
+def _lacks_prefix(name: str) -> bool:
+    """Whether the name is a playbook's argument without `minio_`, such as rewind_key."""
+    return "_" in name and PREFIX + name in specs()["minio_operations"]
+
+
+@functools.cache
+def _words(name: str) -> list[str]:
+    return re.findall(r"[a-z0-9]+", name.lower())
+
+
+def _is_slip(one: str, other: str) -> bool:
+    """Whether the texts differ by one letter at most: added, dropped, replaced or moved."""
+    return abs(len(one) - len(other)) < 2 and not _shortened(one).isdisjoint(_shortened(other))
+
+
+@functools.cache
+def _shortened(text: str) -> set[str]:
+    return {text[:at] + text[at + 1 :] for at in range(len(text) + 1)}
+
+
+def _likeness(name: str, ours: str) -> float:
+    """From 0 to 1. The common prefix does not count."""
+    tails = ("_".join(_words(one)).removeprefix(PREFIX) for one in (name, ours))
+    return SequenceMatcher(None, *tails).ratio()
+
+
+def _is_near(name: str, ours: str) -> bool:
+    """Whether the name has one slip, our words reordered, or our subject and most letters."""
+    words, meant = _words(name), _words(ours)
+    if _is_slip("".join(words), "".join(meant)) or sorted(words) == sorted(meant):
+        return True
+    # Without the same subject, minio_s3_access_key would be near minio_api_access_key.
+    return (
+        len(words) > 2
+        and (_is_slip(words[1], meant[1]) or meant[1].startswith(words[1]))
+        and _likeness(name, ours) >= 0.8
+    )
