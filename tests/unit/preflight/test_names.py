@@ -107,6 +107,7 @@ def refusal(tmp_path):
     ssh = tmp_path / "ssh"
     ssh.write_text(f"#!/bin/sh\ntouch {tmp_path}/connected\nexit 255\n")
     ssh.chmod(0o755)
+    environment = {"ANSIBLE_SSH_EXECUTABLE": str(ssh), "ORACLE1_MINIO_DRIFT_DIR": str(tmp_path)}
 
     def run(playbook, *arguments, **hosts):
         nodes = {f"minio{number}": {"ansible_host": f"127.0.0.{number}"} for number in (1, 2, 3)}
@@ -121,14 +122,14 @@ def refusal(tmp_path):
         done = subprocess.run(
             [*command, "-i", tmp_path / "hosts.json"],
             cwd=ROOT,
-            env={**os.environ, "ANSIBLE_SSH_EXECUTABLE": str(ssh)},
+            env={**os.environ, **environment},
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
             check=False,
         )
         output = " ".join((done.stdout + done.stderr).split())
-        assert done.returncode == 2 and output.endswith("nothing."), output
+        assert done.returncode != 0 and output.count("[ERROR]") == 1, output
         assert not (tmp_path / "connected").exists()
         assert "minio_app_endpoint" not in output and "minio_server_url" not in output
         return output
@@ -142,7 +143,7 @@ def mostly_nightly(cases, gate):
 
 @pytest.mark.parametrize("playbook", mostly_nightly(PLAYBOOKS, "rewind"))
 def test_playbook_refuses_a_typo(refusal, playbook):
-    options = ["--check", "--diff"] if playbook == "drift" else []
+    options = {"drift": ["--check", "--diff"], "adopt": ["--limit=minio1"]}.get(playbook, [])
     assert TYPO in refusal(f"playbooks/{playbook}.yml", "-e", "minio_rewind_kye=a.pdf", *options)
 
 

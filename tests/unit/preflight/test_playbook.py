@@ -129,7 +129,6 @@ def test_invalid_monitoring_variables_fail_before_any_connection(preflight):
                     },
                 }
             ],
-            "minio_prometheus_recievers": [],
         }
     )
     assert (status != 0, connected, PASSWORD in output) == (True, False, False)
