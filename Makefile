@@ -5,7 +5,7 @@ SCENARIO ?= default
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help demo demo-down test test-release test-nightly test-status test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race upstream arm64 molecule resilience tools lab docs reference module release certify lock bundle execution-environment venv
+.PHONY: help demo demo-down test test-release test-nightly test-status test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race upstream arm64 molecule resilience tools lab docs reference module release lock bundle execution-environment venv
 
 help:  ## Show the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 16
@@ -73,9 +73,6 @@ reference: venv  ## Generate the reference, the roles' READMEs and the dashboard
 
 release: venv  ## Release the version in galaxy.yml: freeze its patches, write the changelog, build the archive
 	@$(RUN) python -m patches.tools.release
-
-certify: lab  ## Run the certification tests for a MinIO release: make certify RELEASE=RELEASE.2026-02-12T20-18-48Z
-	@$(RUN) python -m tests.certify $(RELEASE) $(PARTS)
 
 docs: venv  ## Build the documentation as a site with search: build/site/README.html
 	@$(RUN) python -m tests.run docs

@@ -342,11 +342,14 @@ def patch_sets_page() -> str:
     rows = [
         f"| `{version}` | `{record['build']}` | "
         + (f"`{record['sha256']}` |" if "sha256" in record else "not recorded |")
+        + (" yes |" if (ROOT / "patches" / version / "series").exists() else " no |")
         for version, record in yaml.safe_load((ROOT / source).read_text()).items()
         if "build" in record
     ]
-    short = "The collection versions that `minio_release_corrections` can pin, and their servers"
-    head = ["| version | build | SHA-256 for amd64 |", "|---|---|---|"]
+    short = (
+        "The server of each collection version, and whether `minio_release_corrections` can pin it"
+    )
+    head = ["| version | build | SHA-256 for amd64 | can be pinned |", "|---|---|---|---|"]
     return page("Patch sets", source, short, [*head, *reversed(rows)])
 
 

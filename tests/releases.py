@@ -18,6 +18,7 @@ ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "collections"))
 
 from ansible_collections.oracle1.minio.plugins.module_utils._release import toolchain  # noqa: E402
+from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import GO_VERSION  # noqa: E402
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import releases  # noqa: E402
 
 ROLE = ROOT / "roles/minio_cluster"
@@ -34,8 +35,10 @@ COMMITS = {
     for version, record in VERSIONS.items()
     if "commit" in record or version in TAGS.split()
 }
+# The name of each version's patched build.
+BUILDS = {version: record["build"] for version, record in VERSIONS.items() if "build" in record}
 # The versions that have a frozen set of patches.
-FROZEN = [version for version, record in VERSIONS.items() if "build" in record]
+FROZEN = [version for version in BUILDS if (ROOT / "patches" / version / "series").exists()]
 
 
 def builds(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> dict[str, Any]:
@@ -51,21 +54,20 @@ def installed(release: str = DEFAULT, corrections: Sequence[str] = ("all",)) -> 
     return builds(release, corrections)["release"]
 
 
+def go() -> toolchain.Go:
+    """Return the Go of the default build. Under GOTOOLCHAIN=local, that is the installed one."""
+    return toolchain.find(None, GO_VERSION, Path("~/.cache/oracle1.minio").expanduser(), print)
+
+
 def check_out(commit: str, folder: Path) -> None:
-    """Extract the collection at a commit into an existing folder."""
-    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, check=True, capture_output=True)
+    """Extract the collection at a commit into an existing folder. It builds with `go()`."""
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, check=False, capture_output=True)
+    if archive.returncode:
+        raise RuntimeError(f"This clone lacks {commit}. Run `git fetch --unshallow --tags`")
     subprocess.run(["tar", "-x", "-C", str(folder)], input=archive.stdout, check=True)
     catalogue = folder / "plugins/module_utils/_release/catalogue.py"
-    if (
-        toolchain.is_local()
-        and catalogue.exists()
-        and not catalogue.with_stem("toolchain").exists()
-    ):
-        # 1.0.0 to 1.4.0 would download their pinned Go. Pin the installed one, which keeps their build names.
+    # 0.1.0 has no such file, and takes any Go. Later releases would download the Go that they pin.
+    if catalogue.exists():
         text, pin = catalogue.read_text(encoding="utf-8"), 'raw.get("go") or GO_VERSION'
         assert pin in text
-        go = toolchain.find(
-            None, text.partition('GO_VERSION = "')[2].partition('"')[0], folder, print
-        )
-        catalogue.write_text(text.replace(pin, repr(go.version.removeprefix("go"))), "utf-8")
-        print(f"{commit} builds with {go.version}, so its checksums are not the released ones")
+        catalogue.write_text(text.replace(pin, repr(toolchain.number(go().version))), "utf-8")

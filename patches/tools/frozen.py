@@ -1,14 +1,16 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The frozen sets of the released versions: write them, keep their files, and check them."""
+"""The frozen sets of the released versions: write, keep, check and delete them."""
 
 from __future__ import annotations
 
 import dataclasses
-import filecmp
 import os
 import re
+import shutil
+import textwrap
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +23,7 @@ from plugins.plugin_utils._server.patch_sets import PatchSet
 
 ROOT = Path(__file__).resolve().parents[2]
 CURRENT, VERSIONS = ROOT / "patches/current", ROOT / "patches/versions.yml"
+RELEASES = ROOT / "roles/minio_cluster/files/releases.yml"
 
 
 def write(path: Path, text: str) -> None:
@@ -44,7 +47,7 @@ def is_released(record: dict[str, str]) -> bool:
 def server(wanted: str) -> catalogue.Entry:
     """Return the build that `all` or a version selects."""
     release = patch_sets.read(CURRENT if wanted == "all" else CURRENT.with_name(wanted)).release
-    known: Any = yaml.safe_load((ROOT / "roles/minio_cluster/files/releases.yml").read_text())
+    known: Any = yaml.safe_load(RELEASES.read_text(encoding="utf-8"))
     built = releases.builds(known["catalogue"], release, [wanted])
     return catalogue.resolve(catalogue.parse(built["entries"]), "server", built["release"])
 
@@ -67,52 +70,58 @@ def _code(file: Path) -> patches.Patch | None:
 
 def _parts(file: Path) -> list[Path]:
     """Return a patch file and the files that it adds, except the Go tests."""
-    added = re.findall(r"^add (.+)", patches.stored(file).read_text(encoding="utf-8"), re.MULTILINE)
+    added = re.findall(r"^add (.+)", file.read_text(encoding="utf-8"), re.MULTILINE)
     tests = patches.read.__wrapped__(file).tests.values()
     return [file, *(path for name in added if (path := file.parent / name) not in tests)]
 
 
 def save(current: Path, new: Path) -> None:
-    """Save each file of `current` that a frozen set needs, and that `new` changes or lacks.
-
-    A changed patch moves to the oldest set that lists it. That folder gets only the files that
-    differ; `patches.stored` finds the others.
-    """
-    sets = {folder: patch_sets.read(folder) for folder in patches.frozen_sets(current.parent)}
-    moved: dict[Path, Path] = {}
-    for folder, frozen in sets.items():
-        for file in (file for file in frozen.files if file.is_relative_to(current)):
-            if file not in moved and _code(file) != _code(new / file.relative_to(current)):
-                moved[file] = folder / file.relative_to(current)
-    listed = {
-        folder: tuple(moved.get(file, file) for file in frozen.files)
-        for folder, frozen in sets.items()
-    }
-    # Newest first, so that one copy serves the older sets, too.
-    for folder in reversed(sets):
-        own = [file for file in listed[folder] if file.is_relative_to(folder)]
-        for part in [part for file in own for part in _parts(file)]:
-            source, changed = patches.stored(part), new / part.relative_to(folder)
-            if source.is_relative_to(current) and not (
-                changed.exists() and filecmp.cmp(source, changed, shallow=False)
+    """Copy each patch of `current` that `new` changes or lacks into the sets that list it."""
+    for folder in (path.parent for path in current.parent.glob("[0-9]*/series")):
+        frozen = patch_sets.read(folder)
+        files = list(frozen.files)
+        for index, file in enumerate(files):
+            if file.is_relative_to(current) and _code(file) != _code(
+                new / file.relative_to(current)
             ):
-                write(part, source.read_text(encoding="utf-8"))
-    for folder, frozen in sets.items():
-        if listed[folder] != frozen.files:
-            write_series(folder, dataclasses.replace(frozen, files=listed[folder]))
+                for part in _parts(file):
+                    write(folder / part.relative_to(current), part.read_text(encoding="utf-8"))
+                files[index] = folder / file.relative_to(current)
+        if tuple(files) != frozen.files:
+            write_series(folder, dataclasses.replace(frozen, files=tuple(files)))
 
 
-def redundant(folder: Path) -> list[Path]:
-    """Return the files of the frozen sets that equal their next form, as after a revert."""
-    files = (path for one in patches.frozen_sets(folder) for path in one.glob("*/**/*"))
-    forms = {path: patches.next_form(path) for path in files if path.is_file()}
-    return [path for path, form in forms.items() if form != path and filecmp.cmp(path, form, False)]
+def _listed(key: str, values: Iterable[str]) -> str:
+    start = f"    {key}: ["
+    ordered = sorted(set(values), key=lambda name: re.sub(r"\d+", lambda n: n[0].zfill(9), name))
+    text = f"{start}{', '.join(ordered)}]"
+    return textwrap.fill(text, 140, subsequent_indent=" " * len(start), break_on_hyphens=False)
+
+
+def retire(version: str) -> None:
+    """Delete the set of a version. First add it to `former_builds`, the end of releases.yml."""
+    folder, text = CURRENT.with_name(version), RELEASES.read_text(encoding="utf-8")
+    heading = f"  - version: {version}\n"
+    if (folder / "series").exists() and heading not in text:
+        frozen = patch_sets.read(folder)
+        found = [patches.read(file) for file in frozen.files]
+        # With an entry in minio_release_extra, the name leaves out Go and the libraries.
+        hashes = (patch_sets.digest(frozen.files, pins) for pins in (frozen.pins, {}))
+        lines = [
+            _listed("names", (frozen.release + patches.MARK + one for one in hashes)),
+            _listed("closes", (name for one in found for name in one.closes)),
+            _listed("causes", (name for one in found for name in one.causes)),
+        ]
+        write(RELEASES, text + heading + "\n".join([*lines, ""]))
+    # Without its series, a half-deleted folder is no set.
+    (folder / "series").unlink(missing_ok=True)
+    shutil.rmtree(folder, ignore_errors=True)
 
 
 def require_unchanged(recorded: dict[str, dict[str, str]]) -> None:
-    """Fail unless the set of each of these versions gives its recorded build."""
+    """Fail unless the last of these versions has a set, and each set gives its recorded build."""
     for version, record in recorded.items():
-        if "build" not in record:
+        if version != list(recorded)[-1] and not (CURRENT.with_name(version) / "series").exists():
             continue
         try:
             if (found := server(version).release) == record["build"]:

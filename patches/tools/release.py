@@ -45,6 +45,20 @@ def _run(*command: str | Path, cwd: Path = ROOT) -> str:
     return done.stdout
 
 
+def _number(version: str) -> tuple[int, ...]:
+    return tuple(map(int, version.split(".")))
+
+
+def _require_in_git(released: dict[str, dict[str, str]]) -> None:
+    """Fail unless the tests can check out each of these versions."""
+    for version in (name for name, record in released.items() if "commit" not in record):
+        if not _run("git", "tag", "--list", version):
+            raise SystemExit(
+                f"{version} has no Git tag, so no test would update from it. Tag its commit, or "
+                f"add `commit:` to its entry in {VERSIONS.relative_to(ROOT)}"
+            )
+
+
 def _record(versions: dict[str, dict[str, str]]) -> None:
     heading = re.findall(r"^(?:---|#.*)\n", VERSIONS.read_text(encoding="utf-8"), re.MULTILINE)
     frozen.write(VERSIONS, "".join(heading) + yaml.safe_dump(versions, sort_keys=False))
@@ -71,7 +85,7 @@ def _inputs(server: catalogue.Entry) -> tuple[Any, ...]:
 def freeze(version: str) -> dict[str, str]:
     """Write the set of a version, and return the name and checksum of its build."""
     folder = CURRENT.with_name(version)
-    # An unfinished release can have left it. No older set points into it.
+    # An unfinished release can have left it.
     shutil.rmtree(folder, ignore_errors=True)
     default = frozen.server("all")
     assert default.build
@@ -129,12 +143,6 @@ def write_changelog(version: str) -> None:
         (ROOT / FRAGMENTS / fragment.name).unlink()
 
 
-def write_interface(version: str) -> None:
-    lines = _run(sys.executable, "tests/compat/interface.py", ".").splitlines(keepends=True)
-    public = "".join(line for line in lines if not line.startswith("internal/"))
-    frozen.write(ROOT / f"tests/compat/{version}.txt", public)
-
-
 def build_archive(folder: Path) -> tuple[Path, str]:
     """Return the archive, and a hash of its content that ignores times and the order of files."""
     _run("ansible-galaxy", "collection", "build", "--output-path", folder)
@@ -159,13 +167,16 @@ def main() -> None:
         )
     frozen.require_unchanged(done)
     if version not in done:
-        if patches.number(version) < patches.number(last := list(done)[-1]):
+        if _number(version) < _number(last := list(done)[-1]):
             raise SystemExit(f"{last} is released. Raise the version in galaxy.yml above it")
+        _require_in_git(done)
         record = freeze(version)
         _record({**done, version: record})
-        print("Writing the changelog, the interface snapshot and the reference", flush=True)
+        # The set of the previous release stays: users of this one roll back to it.
+        for older in list(done)[:-1]:
+            frozen.retire(older)
+        print("Writing the changelog and the reference", flush=True)
         write_changelog(version)
-        write_interface(version)
         _run(sys.executable, "docs/generate.py")
     (ROOT / "build").mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory(dir=ROOT / "build") as temporary:

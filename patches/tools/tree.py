@@ -179,6 +179,4 @@ class Tree:
             frozen.save(self.current, target)
             shutil.rmtree(self.current)
             shutil.move(target, self.current)
-        for file in frozen.redundant(self.current.parent):
-            file.unlink()
         self._stamp.write_text(_checksum(self.current))

@@ -17,8 +17,9 @@ import pytest
 import yaml
 
 from tests.meta import repository
+from tests.releases import FROZEN, VERSIONS
 
-NEW = "1.99.0"
+LAST, NEW, NEXT = FROZEN[-1], "98.0.0", "99.0.0"
 PATCH, FILE = "set-aside", "patches/current/set-aside/cmd/set-aside.go"
 # Exits at once, as if killed, when it is about to rename a file to the name in argv[1].
 RELEASE = """
@@ -43,9 +44,15 @@ NAMES = f"""
 import yaml
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets, releases
 known = yaml.safe_load((patch_sets.PATCHES.parent / "roles/minio_cluster/files/releases.yml").read_text())
-for wanted in ("all", "{NEW}", "1.3.0"):
+for wanted in ("all", "{NEW}", "{LAST}"):
     release = patch_sets.read(patch_sets.PATCHES / "current").release
     print(releases.builds(known["catalogue"], release, [wanted])["release"])
+"""
+# What the collection knows of the build of the last release.
+KNOWN = f"""
+from tests.releases import builds
+(entry,) = (one for one in builds()["entries"] if one["release"] == "{VERSIONS[LAST]["build"]}")
+print({{key: value for key, value in entry.items() if key != "build"}})
 """
 
 
@@ -86,6 +93,14 @@ def set_version(clone: Path, version: str) -> None:
     galaxy.write_text(re.sub(r"(?m)^version: .*", f"version: {version}", galaxy.read_text()))
 
 
+def record_commits(clone: Path) -> None:
+    """The copy has no Git tags."""
+    path = clone / "patches/versions.yml"
+    known = yaml.safe_load(path.read_bytes())
+    records = {version: {"commit": "5eed5eed", **record} for version, record in known.items()}
+    path.write_text(yaml.safe_dump(records, sort_keys=False))
+
+
 @pytest.fixture
 def clone(tmp_path: Path) -> Path:
     """A copy with a new version, one fragment, and a new public and internal module."""
@@ -103,6 +118,9 @@ def clone(tmp_path: Path) -> Path:
         text = yaml.safe_dump({**doc, "version_added": NEW})
         (clone / f"plugins/modules/{name}.py").write_text(f'DOCUMENTATION = r"""\n{text}"""\n')
     set_version(clone, NEW)
+    # As `make release` leaves it, the repository has two sets. Start from the last alone.
+    succeeds(clone, f"from patches.tools import frozen; list(map(frozen.retire, {FROZEN[:-1]}))")
+    record_commits(clone)
     return clone
 
 
@@ -122,7 +140,6 @@ def test_fix_of_a_patch_is_released_by_one_command(clone: Path, tmp_path: Path) 
         "docs/reference/patch_sets.md",
         f"patches/{NEW}/series",
         "patches/versions.yml",
-        f"tests/compat/{NEW}.txt",
     }
     changelog = yaml.safe_load(released["changelogs/changelog.yaml"])["releases"][NEW]
     assert [module["name"] for module in changelog["modules"]] == ["new_public"]
@@ -133,12 +150,29 @@ def test_fix_of_a_patch_is_released_by_one_command(clone: Path, tmp_path: Path) 
         archive.extractall(tmp_path / "collections/ansible_collections/oracle1/minio")
     default, pinned, earlier = succeeds(tmp_path, NAMES).split()
     versions = yaml.safe_load(released["patches/versions.yml"])
-    assert default == pinned == versions[NEW]["build"] != earlier == versions["1.3.0"]["build"]
+    assert default == pinned == versions[NEW]["build"] != earlier == versions[LAST]["build"]
 
     succeeds(clone, RELEASE)
     assert changed(released, files(clone)) == set()
     (clone / "README.md").write_text("Other content.\n")
     refused(clone, f"{NEW} is already released, with other content")
+
+
+def test_release_keeps_the_previous_set_and_deletes_the_older_one(clone: Path) -> None:
+    succeeds(clone, FIX)
+    succeeds(clone, RELEASE)
+    before = succeeds(clone, KNOWN)
+    set_version(clone, NEXT)
+    (clone / "changelogs/fragments/fix.yml").write_text("bugfixes:\n  - server - another fix.\n")
+    subprocess.run(["git", "init", "--quiet"], cwd=clone, check=True)
+    refused(clone, f"{NEW} has no Git tag.* add `commit:`")
+
+    record_commits(clone)
+    assert python(clone, RELEASE, "releases.yml").returncode == 9
+    succeeds(clone, RELEASE)
+    assert {path.name for path in clone.glob("patches/[0-9]*")} == {NEW, NEXT}
+    assert succeeds(clone, KNOWN) == before
+    assert re.search(rf"`{LAST}` .* no \|", (clone / "docs/reference/patch_sets.md").read_text())
 
 
 def test_release_with_another_go_records_no_checksum_and_says_so(clone: Path) -> None:
@@ -160,7 +194,7 @@ def test_old_or_malformed_version_is_refused(clone: Path, version: str, message:
 
 @pytest.mark.parametrize("edit", ["code", "removal", "go"])
 def test_hand_edit_of_a_frozen_set_is_refused_with_the_remedy(clone: Path, edit: str) -> None:
-    series = clone / "patches/1.3.0/series"
+    series = clone / "patches" / LAST / "series"
     patch = series.parent / series.read_text().splitlines()[-1]
     if edit == "code":
         patch.write_text(f"{patch.read_text()}after 1\n// More.\n.\n")
@@ -168,7 +202,7 @@ def test_hand_edit_of_a_frozen_set_is_refused_with_the_remedy(clone: Path, edit:
         patch.unlink()
     else:
         series.write_text(series.read_text().replace("go: 1.", "go: 2."))
-    refused(clone, rf"(set 1\.3\.0 gives|{patch.name}: No such file).* `make server-patches`")
+    refused(clone, rf"(set {LAST} gives|{patch.name}: No such file).* `make server-patches`")
 
 
 def test_set_that_differs_from_the_default_build_is_not_released(clone: Path) -> None:
@@ -183,10 +217,10 @@ def test_set_that_differs_from_the_default_build_is_not_released(clone: Path) ->
 def test_killed_release_continues_to_the_same_result(clone: Path, tmp_path: Path) -> None:
     whole = Path(shutil.copytree(clone, tmp_path / "whole", symlinks=True))
     succeeds(whole, RELEASE)
-    steps = ("series", "versions.yml", "changelog.yaml", "CHANGELOG.md", f"{NEW}.txt")
+    steps = ("series", "versions.yml", "changelog.yaml", "CHANGELOG.md")
     for name in (*steps, f"oracle1-minio-{NEW}.tar.gz"):
         assert python(clone, RELEASE, name).returncode == 9
-    set_version(clone, "2.0.0")
+    set_version(clone, NEXT)
     refused(clone, f"{NEW} was interrupted")
     set_version(clone, NEW)
     succeeds(clone, RELEASE)

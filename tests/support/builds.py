@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
 import json
 import os
@@ -12,14 +13,15 @@ import platform
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Sequence
+import tempfile
+from collections.abc import Callable, Iterator, Sequence
 from functools import cache, reduce
 from pathlib import Path
 
 import pytest
 import yaml
 
-from tests.releases import DEFAULTS, FROZEN, installed
+from tests.releases import BUILDS, COMMITS, DEFAULTS, FROZEN, check_out, go, installed
 from tests.support import ROOT
 
 Test = Callable[..., None]
@@ -62,23 +64,64 @@ def mc_binary() -> str:
     return _find("MC_BINARY", CACHE / "artifacts/client" / release / ARCH / "mc")
 
 
+@contextlib.contextmanager
+def _only_build() -> Iterator[None]:
+    """Parallel tests may need the same build."""
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with open(CACHE / "tests.lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+
+
+def _build(checkout: Path, arch: str, variables: dict[str, object]) -> None:
+    command = [sys.executable, "tests/binaries.py", arch, json.dumps(variables)]
+    own = {
+        "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"),
+        "ANSIBLE_COLLECTIONS_PATH": str(checkout / "collections"),
+    }
+    subprocess.run(
+        command, cwd=checkout, env=os.environ | own, stdin=subprocess.DEVNULL, check=True
+    )
+
+
 def built(*patches: str, arch: str = ARCH) -> str:
     """Return the path of the server with this value of minio_release_corrections. Build it if it is missing."""
     path = _cached_server(patches, arch)
     if not path.exists():
-        CACHE.mkdir(parents=True, exist_ok=True)
-        with open(CACHE / "tests.lock", "w") as lock:
-            # Parallel tests may need the same build.
-            fcntl.flock(lock, fcntl.LOCK_EX)
-            variables = json.dumps({"minio_release_corrections": patches})
-            command = [sys.executable, "tests/binaries.py", arch, variables]
-            subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, check=True)
+        with _only_build():
+            _build(ROOT, arch, {"minio_release_corrections": patches})
+    return str(path)
+
+
+def release_variables(version: str) -> dict[str, object]:
+    """Return the variables with which a checkout of a release builds its server, and nothing else.
+
+    It gets its own cache: its unpatched server has the name of today's, but other libraries.
+    """
+    built("all")
+    return {
+        "minio_release_cache_dir": str(CACHE / "releases" / version),
+        "minio_release_files": {"client": {ARCH: {"path": mc_binary()}}},
+        "minio_release_go": go().executable,
+    }
+
+
+def released(version: str) -> str:
+    """Return the path of a release's patched server. Build it from Git if it is missing."""
+    if version in FROZEN:
+        return built(version)
+    path = CACHE / "releases" / version / "artifacts/server" / BUILDS[version] / ARCH / "minio"
+    if not path.exists():
+        variables = release_variables(version)
+        with _only_build(), tempfile.TemporaryDirectory() as folder:
+            check_out(COMMITS[version], Path(folder))
+            _build(Path(folder), ARCH, variables)
     return str(path)
 
 
 def earlier_sets() -> list[str]:
-    """Return the released sets of patches that differ from the default build, oldest first."""
-    return [version for version in FROZEN if _build_name(version) != _build_name("all")]
+    """Return the releases whose server differs from the default build, oldest first."""
+    return [version for version, name in BUILDS.items() if name != _build_name("all")]
 
 
 def update_marks(version: str) -> list[pytest.MarkDecorator]:

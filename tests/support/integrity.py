@@ -25,7 +25,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.builds import EXTENDED, built, unpatched
+from tests.support.builds import EXTENDED, released, unpatched
 from tests.support.nodes import Nodes
 
 Test = Callable[..., None]
@@ -74,8 +74,8 @@ def fixed_by(
     `own`, or any argument of Nodes in `layout`, the test gets a dedicated cluster.
 
     `passes_unpatched` marks a test of behaviour that the patch must not break. Such a test runs as
-    [patched] only. `fails_on` names a released set of patches that has the bug, such as "1.2.0".
-    [unpatched] then runs on that build.
+    [patched] only. `fails_on` names a release whose server has the bug, such as "1.2.0".
+    [unpatched] then runs on that server, built from Git.
     """
 
     def decorate(test: Test) -> Test:
@@ -89,7 +89,7 @@ def fixed_by(
                     test(nodes, **arguments)
                 return
             # Start a new unpatched cluster for each test, because the data damage that one test causes could fail the next.
-            faulty = built(fails_on) if fails_on else unpatched()
+            faulty = released(fails_on) if fails_on else unpatched()
             with _own(request, executable=faulty, **layout) as nodes:
                 try:
                     test(nodes, **arguments)

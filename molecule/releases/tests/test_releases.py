@@ -23,7 +23,7 @@ from tests.releases import COMMITS, FROZEN, check_out, installed
 from tests.resilience import rows
 from tests.resilience.cluster import Cluster as Machines
 from tests.support import ROOT
-from tests.support.builds import EXTENDED
+from tests.support.builds import EXTENDED, release_variables
 from tests.support.load import Load
 from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import INVENTORIES, LAB, STATE, ssh
@@ -31,6 +31,8 @@ from tests.support.scenario.playbooks import Run, play
 
 # The releases to update from, newest first.
 RELEASES = list(reversed(COMMITS))
+# For each old collection release, the variables of its sample inventory that have another name today.
+RENAMED = {"0.1.0": {"minio_server_cluster_name": "minio_cluster_name"}}
 # For each old collection release, the variables that must be added to its inventory before the upgrade. preflight.yml asks for
 # them over several runs, so there is one dict per run.
 ASKED: dict[str, list[dict[str, object]]] = {
@@ -62,6 +64,8 @@ class Cluster:
         self.version, self.checkout = version, folder
         # The expected content of each key in the bucket "filled", or None if the key was deleted.
         self.held: dict[str, bytes | None] = {}
+        # The name of the backup that the earlier release made.
+        self.backup = ""
         check_out(COMMITS[version], folder)
         self.inventory = folder / "inventories" / "prod"
         vault = self.inventory / "group_vars" / "all" / "vault.yml"
@@ -87,6 +91,18 @@ class Cluster:
         done = self.play(playbook, *arguments, checkout=checkout)
         assert done.status == 0, done.text[-4000:]
         return done
+
+    def update_inventory(self) -> None:
+        """Rename variables as the changelog says, and add those that preflight asks for."""
+        main = self.inventory / "group_vars" / "all" / "main.yml"
+        for old, new in RENAMED.get(self.version, {}).items():
+            main.write_text(main.read_text().replace(f"\n{old}:", f"\n{new}:"))
+        answers: dict[str, object] = {}
+        for asked in ASKED.get(self.version, []):
+            told = self.play("preflight")
+            assert told.status != 0 and all(name in told.text for name in asked), told.text[-4000:]
+            answers |= asked
+            main.with_name("update.yml").write_text(yaml.safe_dump(answers))
 
     def mc(self, *argv: str) -> str:
         done = ssh("minio1", "mc", *argv)
@@ -178,7 +194,8 @@ def cluster(request, tmp_path_factory) -> Iterator[Cluster]:
 
 
 def test_earlier_collection_release_installs_the_cluster_for_the_upgrade_tests(cluster):
-    cluster.green("site", checkout=cluster.checkout)
+    variables = json.dumps(release_variables(cluster.version))
+    cluster.green("site", "-e", variables, checkout=cluster.checkout)
     cluster.mc("admin", "user", "add", "oracle1", "by-hand", "a-secret-of-tests")
     cluster.mc("admin", "policy", "attach", "oracle1", "readonly", "--user", "by-hand")
     client = cluster.load().patient
@@ -187,23 +204,13 @@ def test_earlier_collection_release_installs_the_cluster_for_the_upgrade_tests(c
     client.create_bucket(Bucket=FILLED)
     for kind in ("kept", "replaced", "deleted"):
         cluster.write(client, kind)
-    cluster.green("backup", checkout=cluster.checkout)
-
-
-def test_preflight_names_the_variables_that_an_old_inventory_lacks(
-    cluster,
-):
-    answers: dict[str, object] = {}
-    for asked in ASKED.get(cluster.version, []):
-        told = cluster.play("preflight")
-        assert told.status != 0 and all(name in told.text for name in asked), told.text[-4000:]
-        answers |= asked
-        lines = cluster.inventory / "group_vars" / "all" / "update.yml"
-        lines.write_text(yaml.safe_dump(answers))
-    cluster.green("preflight")
+    cluster.green("backup", "-e", variables, checkout=cluster.checkout)
+    names = ssh("minio1", "ls", BACKUPS).stdout.split()
+    cluster.backup = next(name for name in names if name.endswith(".tar.cms"))
 
 
 def test_collection_upgrade_under_load_loses_no_data(cluster):
+    cluster.update_inventory()
     before, settings = restarted(), cluster.settings()
     said = cluster.green("site", "--check", "--diff").text
     with cluster.load() as load:
@@ -242,13 +249,10 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
 
 def test_backup_made_by_the_earlier_collection_release_is_still_readable(cluster):
     """The restore runs in check mode, which reads the backup and lists its contents without changing the cluster."""
-    name = next(
-        name for name in ssh("minio1", "ls", BACKUPS).stdout.split() if name.endswith(".tar.cms")
-    )
     done = cluster.green(
         "restore",
         "--check",
-        f"-eminio_backup_restore_archive={name}",
+        f"-eminio_backup_restore_archive={cluster.backup}",
         "-eminio_backup_restore_confirm=oracle1",
         "-eminio_backup_restore_overwrite=true",
     )
@@ -273,6 +277,8 @@ def boot(host: str) -> None:
     )
 
 
+# This takes minutes and tests today's server, so one release is enough.
+@pytest.mark.parametrize("cluster", RELEASES[:1], indirect=True)
 def test_rebooting_two_hosts_a_minute_apart_loses_no_data(cluster: Cluster) -> None:
     """Imitates reboots after automatic OS updates, where no playbook drains or heals the nodes. The load balancer stays up.
 

@@ -29,11 +29,10 @@ MARK = ".oracle1."
 _HEADER = re.compile(r"([a-z0-9]+): (.+)")
 _EDIT = re.compile(r"(after|replace) (\d+)(?:-(\d+))?(?: #(\d+))?")
 _KEPT = re.compile(r"=(\d+)(?:-(\d+))?(?: ([+-]\d+))?")
-_SET = re.compile(r"\d+\.\d+\.\d+")
 _NO_FILE = hashlib.sha256(b"").hexdigest()
 _PLACE = re.compile(r"(?P<module>[^@]+)@(?P<version>[^/]+)/(?P<path>.+)")
 # Modules that patches may take back to an older version: the last console with the admin pages.
-# A patch names the version itself. Frozen sets need their entries, so only add to this list.
+# A patch names the version itself. Keep an entry while a frozen set needs it.
 DOWNGRADES = [("github.com/minio/console", "v1.7.6")]
 
 
@@ -62,7 +61,6 @@ class Patch:
     name: str
     closes: tuple[str, ...]
     edits: Mapping[tuple[str, str], list[Edit]] = field(default_factory=dict)
-    needs: tuple[str, ...] = ()
     causes: tuple[str, ...] = ()
     tests: Mapping[str, Path] = field(default_factory=dict)
 
@@ -71,33 +69,9 @@ def _items(header: str) -> tuple[str, ...]:
     return tuple(item.strip() for item in header.split(",") if item.strip())
 
 
-def number(version: str) -> tuple[int, ...]:
-    return tuple(map(int, version.split(".")))
-
-
-def frozen_sets(folder: Path) -> list[Path]:
-    """Return the frozen sets in the folder `patches`, oldest first."""
-    found = (path.parent for path in folder.glob("*/series") if _SET.fullmatch(path.parent.name))
-    return sorted(found, key=lambda path: number(path.name))
-
-
-def stored(path: Path) -> Path:
-    """Locate a file of a frozen set, which keeps only what differs from the next newer form."""
-    return path if os.path.exists(path) else next_form(path)
-
-
-def next_form(path: Path) -> Path:
-    """Return a frozen set's file in the next newer set that has it, or else `path`."""
-    own = next((folder for folder in path.parents if _SET.fullmatch(folder.name)), None)
-    if own is None or own not in (sets := frozen_sets(own.parent)):
-        return path
-    newer = [*sets[sets.index(own) + 1 :], own.with_name("current")]
-    return next(filter(Path.exists, (folder / path.relative_to(own) for folder in newer)), path)
-
-
 def _content(path: Path) -> str:
     try:
-        return stored(path).read_text(encoding="utf-8")
+        return path.read_text(encoding="utf-8")
     except OSError as error:
         raise ReleaseError(
             f"{path}: {error.strerror}. Correct minio_release_corrections"
@@ -152,8 +126,7 @@ def read(path: Path) -> Patch:
             "MODULE@VERSION/PATH'"
         )
     closes = tuple(name for name in _items(said.get("closes", "")) if " " not in name)
-    needs, causes = _items(said.get("needs", "")), _items(said.get("causes", ""))
-    return Patch(path.stem, closes, edits, needs, causes, tests)
+    return Patch(path.stem, closes, edits, _items(said.get("causes", "")), tests)
 
 
 def digest(patches: Iterable[Patch]) -> str:

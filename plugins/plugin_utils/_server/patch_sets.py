@@ -11,7 +11,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os.path
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
@@ -21,10 +21,6 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import patc
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
 
 PATCHES = Path(__file__).parents[3] / "patches"
-# The set from which users select patches by name. Later sets compile only as a whole.
-_BY_NAME = "1.2.0"
-# The hash of the Go version and libraries of the sets 1.1.0 to 1.3.0. Their names leave it out.
-_UNNAMED_PINS = "52fad565"
 
 
 @dataclass(frozen=True)
@@ -68,13 +64,11 @@ def digest(files: tuple[Path, ...], pins: Mapping[str, Any]) -> str:
 
     Nodes install only a build with a new name, so it also covers Go's version and the libraries.
     """
-    if not pins or _hash(pins) == _UNNAMED_PINS:
-        return _edits_hash(files)
-    return _hash([_edits_hash(files), pins])
+    return _hash([_edits_hash(files), pins]) if pins else _edits_hash(files)
 
 
 def sets(release: str) -> dict[str, PatchSet]:
-    """Map `all` and each version of this collection to its set for a MinIO release."""
+    """Map `all` and the version of each frozen set to its patches for a MinIO release."""
     found = {"all": PatchSet(release)}
     for folder in sorted(path.parent for path in PATCHES.glob("*/series")):
         if (one := read(folder)).release == release:
@@ -82,81 +76,36 @@ def sets(release: str) -> dict[str, PatchSet]:
     return found
 
 
-def _with_needed(chosen: Iterable[Path], own: Mapping[str, Path]) -> tuple[Path, ...]:
-    """Return the chosen MinIO patch files, plus all the patches that they depend on."""
-    found = list(dict.fromkeys(chosen))
-    unread = list(found)
-    while unread:
-        path = unread.pop(0)
-        for name in patches.read(path).needs:
-            if any(other.stem == name for other in found):
-                continue
-            if name not in own:
-                raise ReleaseError(
-                    f"the patch file {path.name} needs the patch '{name}', which the collection "
-                    "does not have for this release. Add the file of the missing patch to "
-                    "minio_release_corrections"
-                )
-            found.append(own[name])
-            unread.append(own[name])
-    return tuple(found)
-
-
-def _at(release: str, path: Path) -> PatchSet | None:
-    """Resolve a user's path. A frozen set's folder also has the patches that it only lists."""
-    path = path.resolve() if path.is_symlink() and path.is_dir() else path
-    for folder in (path, path.parent, path.parent.parent):
-        series = folder / "series"
-        # Users' folders can have a file of that name, too.
-        if os.path.isfile(series) and b"\ngo: " in series.read_bytes():
-            frozen = read(folder.resolve())
-            names = ("{}", "{}.txt", "{0}/{0}.txt")
-            files = tuple(
-                file
-                for file in frozen.files
-                if path in (folder, *(folder / name.format(file.stem) for name in names))
-            )
-            if files:
-                return PatchSet(release, files, frozen.pins if frozen.release == release else {})
-    if not path.exists():
-        return None
+def _own(path: Path) -> tuple[Path, ...]:
+    """Return a user's patch file, or the patch files in a user's folder."""
     files = tuple(sorted(path.glob("*.txt"))) if path.is_dir() else (path,)
-    if not files and any(path.rglob("*.go")):
+    if not files and ((path / "series").exists() or any(path.rglob("*.go"))):
         raise ReleaseError(
-            f"minio_release_corrections: {path} has Go files, but no patch file (*.txt). A frozen "
-            "set's folder is complete only in its place, so name its path in the collection"
+            f"minio_release_corrections: the folder {path} has no patch file (*.txt). Name a patch "
+            "file or its folder. For a set of the collection, give 'all' or its version"
         )
-    return PatchSet(release, files)
+    return files
 
 
 def chosen(release: str, wanted: Sequence[str]) -> PatchSet:
     """Resolve the entries of minio_release_corrections to MinIO patch files.
 
-    An entry is `all`, a version of this collection, the name of a patch, or a path. Without `all`,
-    the first entry from a frozen set decides Go's version and the libraries.
+    An entry is `all`, the version of a frozen set, or a path. Without `all`, the first frozen set
+    decides Go's version and the libraries.
     """
     shipped = sets(release)
-    named = shipped.get(_BY_NAME, PatchSet(release))
-    own = {path.stem: path for path in named.files}
-    known = shipped | {name: PatchSet(release, (path,), named.pins) for name, path in own.items()}
-    # A later release may have merged a patch into another.
-    current = {path.stem for one in shipped.values() for path in one.files}
     found: list[PatchSet] = []
     for name in wanted:
-        if "all" in wanted and name in {*known, *current}:
+        if name in shipped:
             # The current patches supersede their released forms.
-            found.append(shipped["all"])
-        elif one := known.get(name) or _at(release, Path(name).expanduser()):
-            found.append(one)
-        elif name in current:
-            raise ReleaseError(
-                f"minio_release_corrections: the patch '{name}' works only together with the "
-                "other current patches. Replace it with 'all'"
-            )
+            found.append(shipped["all" if "all" in wanted else name])
+        elif (path := Path(name).expanduser()).exists():
+            found.append(PatchSet(release, _own(path)))
         else:
             raise ReleaseError(
-                f"minio_release_corrections: '{name}' is neither a file nor a patch of {release}. "
-                f"The patches of that release are: {', '.join(known) if own else 'none'}"
+                f"minio_release_corrections: '{name}' is neither a file nor a patch set of "
+                f"{release}. Older sets and single patches cannot be selected. Replace it with "
+                f"{' or '.join(map(repr, shipped))}, or with the path of your own patch file"
             )
-    pins = next((one.pins for one in found if one.pins and "all" not in wanted), {})
-    return PatchSet(release, _with_needed((file for one in found for file in one.files), own), pins)
+    files = dict.fromkeys(file for one in found for file in one.files)
+    return PatchSet(release, tuple(files), next((one.pins for one in found if one.pins), {}))

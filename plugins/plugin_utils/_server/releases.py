@@ -22,36 +22,56 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict im
     read_more_strictly,
 )
 
+from .._common.tables import table as shipped_table
 from . import patch_sets
 
 
-def _patched(
-    entry: Mapping[str, Any], files: tuple[Path, ...], pins: Mapping[str, Any]
+def _described(
+    entry: Mapping[str, Any], mark: str, closed: set[str], caused: set[str]
 ) -> dict[str, Any]:
-    """Describe the patched build of a MinIO release, in the format of releases.yml.
+    """Describe a patched build of a MinIO release, in the format of releases.yml.
 
     The build gets its own release name, and the issues that the patches fix are removed.
     """
-    found = [patches.read(path) for path in files]
-    mark = patches.MARK + patch_sets.digest(files, pins)
-    closed = {name for one in found for name in one.closes}
-    caused = {name for one in found for name in one.causes}
     return {
-        **entry,
+        **{key: value for key, value in entry.items() if key != "build"},
         "release": entry["release"] + mark,
         # The upstream commit ID plus a checksum of the patches. A running MinIO server reports this
         # value, which tells the patched build from the unpatched one.
         "commit": entry["commit"] + mark,
-        "build": {**entry["build"], **pins, "corrections": [str(path) for path in files]},
         "downloads": [],
         "advisories": [
-            *(name for name in entry["advisories"] if name not in closed),
+            *(name for name in entry.get("advisories", ()) if name not in closed),
             *sorted(name for name in caused if not name.startswith(FAULT)),
         ],
         "fixed_faults": sorted(
             {*entry.get("fixed_faults", ()), *(name for name in closed if name.startswith(FAULT))}
             - caused
         ),
+    }
+
+
+def _patched(
+    entry: Mapping[str, Any], files: tuple[Path, ...], pins: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Describe the build of a MinIO release with these patch files, and how to make it."""
+    found = [patches.read(path) for path in files]
+    mark = patches.MARK + patch_sets.digest(files, pins)
+    closed = {name for one in found for name in one.closes}
+    caused = {name for one in found for name in one.causes}
+    build = {**entry["build"], **pins, "corrections": [str(path) for path in files]}
+    return {**_described(entry, mark, closed, caused), "build": build}
+
+
+def _former(entry: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """Describe, by name, the builds of a MinIO release whose patches are no longer shipped."""
+    return {
+        name: _described(
+            entry, name.removeprefix(entry["release"]), set(one["closes"]), set(one["causes"])
+        )
+        for one in shipped_table("releases.yml")["former_builds"]
+        for name in one["names"]
+        if patches.upstream(name) == entry["release"]
     }
 
 
@@ -75,8 +95,9 @@ def builds(
     for name, entry in servers.items():
         if not entry.get("build"):
             continue
-        # Also list the patched builds that earlier versions of this collection shipped. An upgrade
-        # from such a build can then show which bugs it fixes.
+        # Also list the patched builds that earlier versions of this collection shipped. A node that
+        # runs one then gets only the nginx rules that it needs, and an upgrade shows what it fixes.
+        made |= _former(entry)
         shipped = [one for one in patch_sets.sets(name).values() if one.files]
         here = patch_sets.chosen(name, wanted) if name == release else patch_sets.PatchSet(name)
         # An entry from minio_release_extra keeps its own Go and libraries, and the usual names.
@@ -84,7 +105,7 @@ def builds(
         latest = {key: entry["build"].get(key) for key in ("go", "libraries")}
         for one in (*shipped, here) if here.files else shipped:
             pins = (one.pins or latest) if ours else {}
-            built = _patched({"advisories": [], **entry}, one.files, pins)
+            built = _patched(entry, one.files, pins)
             made[built["release"]] = built
             downloaded = source == "auto" and entry.get("downloads") and list(wanted) == ["all"]
             if one is here and source in ("auto", "build") and not downloaded:

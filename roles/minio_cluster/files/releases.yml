@@ -555,8 +555,8 @@ advisories:
 # IDs (DATA-n). A bug counts as fixed only if the release lists it in `fixed_faults`, or a patch
 # lists it in its `closes` header. Partial fixes do not count. The entries for the MinIO fork Silo
 # follow its release notes and were not tested.
-# A bug that one of our released patches introduced is in that patch's `causes` header, and in
-# `fixed_faults` of every release.
+# A bug that one of our released patches introduced is in `causes` of that patch or of its entry in
+# `former_builds`, and in `fixed_faults` of every release.
 # `covered_by`: mitigations that make a bug rarer or shorter, but do not remove it.
 integrity_faults:
   - id: DATA-1
@@ -1079,3 +1079,51 @@ integrity_faults:
     title: A replica serves objects that were deleted before the replication rule
     fixed_in: []
     covered_by: []
+
+# The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is
+# recognized. Open in such a build is what its release has, less `closes`, plus `causes`. So a newly found vulnerability counts as open.
+# `make release` appends to this list, so keep it at the end of the file.
+former_builds:
+  - version: 1.1.0
+    names: [RELEASE.2026-02-12T20-18-48Z.oracle1.d74f2a11]
+    closes: [CVE-2026-33322, CVE-2026-34204, CVE-2026-39414, CVE-2026-40344, CVE-2026-41145, CVE-2026-42600, SN-2026-002, SN-2026-003,
+             SN-2026-004, SN-2026-005, SN-2026-006, SN-2026-007, SN-2026-008, SN-2026-009, SN-2026-010, SN-2026-011, SN-2026-012,
+             SN-2026-014, SN-2026-015, SN-2026-016, SN-2026-017, SN-2026-019, SN-2026-020, SN-2026-021, SN-2026-022, SN-2026-023,
+             SN-2026-024, SN-2026-025]
+    causes: [ORACLE1-2026-001]
+  - version: 1.2.0
+    names: [RELEASE.2026-02-12T20-18-48Z.oracle1.bacb0965]
+    closes: [CVE-2026-33322, CVE-2026-34204, CVE-2026-39414, CVE-2026-40344, CVE-2026-41145, CVE-2026-42600, DATA-1, DATA-2, DATA-3, DATA-4,
+             DATA-5, DATA-6, DATA-7, DATA-8, DATA-9, DATA-10, DATA-11, DATA-12, DATA-13, DATA-14, DATA-15, DATA-16, DATA-17, DATA-18,
+             DATA-19, DATA-20, DATA-21, DATA-22, DATA-23, DATA-24, DATA-25, DATA-26, DATA-27, DATA-28, DATA-29, DATA-30, DATA-31, DATA-32,
+             SN-2026-002, SN-2026-003, SN-2026-004, SN-2026-005, SN-2026-006, SN-2026-007, SN-2026-008, SN-2026-009, SN-2026-010,
+             SN-2026-011, SN-2026-012, SN-2026-014, SN-2026-015, SN-2026-016, SN-2026-017, SN-2026-019, SN-2026-020, SN-2026-021,
+             SN-2026-022, SN-2026-023, SN-2026-024, SN-2026-025]
+    causes: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, ORACLE1-2026-001]
+  - version: 1.3.0
+    names: [RELEASE.2026-02-12T20-18-48Z.oracle1.70d6e46b]
+    closes: [CVE-2026-33322, CVE-2026-34204, CVE-2026-39414, CVE-2026-40344, CVE-2026-41145, CVE-2026-42600, DATA-1, DATA-2, DATA-3, DATA-4,
+             DATA-5, DATA-6, DATA-7, DATA-8, DATA-9, DATA-10, DATA-11, DATA-12, DATA-13, DATA-14, DATA-15, DATA-16, DATA-17, DATA-18,
+             DATA-19, DATA-20, DATA-21, DATA-22, DATA-23, DATA-24, DATA-25, DATA-26, DATA-27, DATA-28, DATA-29, DATA-30, DATA-31, DATA-32,
+             DATA-33, DATA-34, DATA-35, DATA-36, DATA-37, DATA-38, DATA-39, DATA-40, DATA-41, DATA-42, DATA-43, DATA-44, DATA-45, DATA-46,
+             DATA-47, DATA-48, DATA-49, DATA-50, DATA-51, DATA-52, DATA-53, DATA-54, DATA-55, DATA-56, DATA-57, DATA-58, DATA-59, DATA-60,
+             DATA-61, DATA-62, DATA-63, DATA-64, DATA-65, DATA-66, DATA-67, DATA-68, DATA-69, DATA-70, DATA-71, DATA-72, ORACLE1-2026-001,
+             ORACLE1-2026-002, ORACLE1-2026-003, ORACLE1-2026-004, ORACLE1-2026-005, SN-2026-002, SN-2026-003, SN-2026-004, SN-2026-005,
+             SN-2026-006, SN-2026-007, SN-2026-008, SN-2026-009, SN-2026-010, SN-2026-011, SN-2026-012, SN-2026-014, SN-2026-015,
+             SN-2026-016, SN-2026-017, SN-2026-019, SN-2026-020, SN-2026-021, SN-2026-022, SN-2026-023, SN-2026-024, SN-2026-025]
+    causes: [DATA-75, DATA-77]
+  - version: 1.4.0
+    names: [RELEASE.2026-02-12T20-18-48Z.oracle1.67161c85, RELEASE.2026-02-12T20-18-48Z.oracle1.e3eb5deb]
+    closes: [CVE-2026-33322, CVE-2026-34204, CVE-2026-39414, CVE-2026-40344, CVE-2026-41145, CVE-2026-42600, DATA-1, DATA-2, DATA-3, DATA-4,
+             DATA-5, DATA-6, DATA-7, DATA-8, DATA-9, DATA-10, DATA-11, DATA-12, DATA-13, DATA-14, DATA-15, DATA-16, DATA-17, DATA-18,
+             DATA-19, DATA-20, DATA-21, DATA-22, DATA-23, DATA-24, DATA-25, DATA-26, DATA-27, DATA-28, DATA-29, DATA-30, DATA-31, DATA-32,
+             DATA-33, DATA-34, DATA-35, DATA-36, DATA-37, DATA-38, DATA-39, DATA-40, DATA-41, DATA-42, DATA-43, DATA-44, DATA-45, DATA-46,
+             DATA-47, DATA-48, DATA-49, DATA-50, DATA-51, DATA-52, DATA-53, DATA-54, DATA-55, DATA-56, DATA-57, DATA-58, DATA-59, DATA-60,
+             DATA-61, DATA-62, DATA-63, DATA-64, DATA-65, DATA-66, DATA-67, DATA-68, DATA-69, DATA-70, DATA-71, DATA-72, DATA-73, DATA-74,
+             DATA-75, DATA-76, DATA-77, DATA-78, DATA-79, DATA-80, DATA-81, DATA-82, DATA-83, DATA-84, DATA-85, DATA-86, DATA-87, DATA-88,
+             DATA-89, DATA-90, DATA-91, ORACLE1-2026-001, ORACLE1-2026-002, ORACLE1-2026-003, ORACLE1-2026-004, ORACLE1-2026-005,
+             ORACLE1-2026-006, ORACLE1-2026-007, ORACLE1-2026-008, ORACLE1-2026-009, ORACLE1-2026-010, SN-2026-002, SN-2026-003,
+             SN-2026-004, SN-2026-005, SN-2026-006, SN-2026-007, SN-2026-008, SN-2026-009, SN-2026-010, SN-2026-011, SN-2026-012,
+             SN-2026-014, SN-2026-015, SN-2026-016, SN-2026-017, SN-2026-019, SN-2026-020, SN-2026-021, SN-2026-022, SN-2026-023,
+             SN-2026-024, SN-2026-025]
+    causes: [DATA-96]

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.builds import built, earlier_sets, update_marks
+from tests.support.builds import earlier_sets, released, update_marks
 
 # The checker's exit status if it finds violations.
 VIOLATIONS = 1
@@ -69,7 +69,7 @@ def test_clients_keep_writing_while_objects_move_between_pools(
 @pytest.mark.extended
 def test_checker_detects_the_faults_of_moves_in_patch_set_1_3_0(check, tmp_path: Path) -> None:
     options = (*MOVES, "-faults=rebalance", f"-dir={tmp_path}")
-    assert "wrong or stale answer (object)" in check(built("1.3.0"), *options, status=VIOLATIONS)
+    assert "wrong or stale answer (object)" in check(released("1.3.0"), *options, status=VIOLATIONS)
 
 
 @pytest.mark.nightly
@@ -105,7 +105,7 @@ def test_race_detector_reports_nothing_under_faults(check, server_with_race_dete
 def test_rolling_update_between_old_and_current_minio_builds_loses_no_write(
     check, server: str, old: str
 ) -> None:
-    check(server, f"-old={built(old)}", "-faults=update", "-duration=0")
+    check(server, f"-old={released(old)}", "-faults=update", "-duration=0")
 
 
 @pytest.mark.nightly
@@ -113,7 +113,7 @@ def test_rolling_update_between_old_and_current_minio_builds_loses_no_write(
 def test_checker_detects_the_known_write_loss_of_the_old_minio_build(check, tmp_path: Path) -> None:
     # Ordinary outages only. After old snapshots that build may not start, and then every read fails.
     options = ("-faults=outages", "-duration=2m", "-seed=1", f"-dir={tmp_path}")
-    output = check(built("1.1.0"), *options, status=VIOLATIONS)
+    output = check(released("1.1.0"), *options, status=VIOLATIONS)
     assert "an acknowledged write is lost (object)" in output
     assert "a read returned a wrong or stale answer (object)" in output
 
@@ -133,11 +133,11 @@ def test_checker_detects_the_known_faults_of_patch_set_1_2_0(
     check, tmp_path: Path, fault: str, violation: str
 ) -> None:
     options = (f"-faults={fault}", "-duration=1m", "-seed=1", f"-dir={tmp_path}")
-    assert re.search(violation, check(built("1.2.0"), *options, status=VIOLATIONS))
+    assert re.search(violation, check(released("1.2.0"), *options, status=VIOLATIONS))
 
 
 @pytest.mark.nightly
 @pytest.mark.extended
 def test_checker_detects_the_lost_events_of_patch_set_1_3_0(check, tmp_path: Path) -> None:
     options = ("-faults=power-loss-all", "-duration=1m", "-seed=1", f"-dir={tmp_path}")
-    assert "change did not arrive" in check(built("1.3.0"), *options, status=VIOLATIONS)
+    assert "change did not arrive" in check(released("1.3.0"), *options, status=VIOLATIONS)

@@ -23,7 +23,7 @@ from tests.server.regression.test_integrity_listings import (
     NO_SCANNER,
     decommission,
 )
-from tests.support.builds import built, updates_from
+from tests.support.builds import released, updates_from
 from tests.support.drives import differing
 from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
@@ -247,7 +247,7 @@ def test_tier_object_shared_before_the_update_stays_until_its_last_version_goes(
     nodes: Nodes, second: Server, removal: str
 ) -> None:
     updated = nodes.executable
-    nodes.restart(built("1.2.0"))
+    nodes.restart(released("1.2.0"))
     bucket = nodes.bucket(versioned=True)
     key = f"{bucket}/key"
     tiered = add_cold_tier(nodes, bucket, second)

@@ -19,7 +19,7 @@ import pytest
 from tests.server.regression.background import replica, rules
 from tests.server.regression.background.driver import ENVIRONMENT, with_tier
 from tests.server.regression.background.run import Run
-from tests.support.builds import EXTENDED, built
+from tests.support.builds import EXTENDED, released
 from tests.support.nodes import Nodes
 from tests.support.replicas import other_site
 
@@ -119,7 +119,7 @@ def test_replica_has_the_versions_of_the_model_after_its_outages(
 def test_model_finds_the_faults_of_the_patch_set_1_2_0(
     directory: Path, request_: Callable[..., None], work: Callable[..., None], symptom: str
 ) -> None:
-    pools, faulty = 2 if work is rules.decommission else 1, built("1.2.0")
+    pools, faulty = 2 if work is rules.decommission else 1, released("1.2.0")
     with Nodes(directory, pools=pools, executable=faulty, environment=ENVIRONMENT) as nodes:
         with with_tier(nodes) as driver:
             run = Run(driver, seed=1)

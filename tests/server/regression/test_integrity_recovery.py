@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 
 from tests.server.regression.test_integrity_power import on_xfs
-from tests.support.builds import built, unpatched, updates_from
+from tests.support.builds import released, unpatched, updates_from
 from tests.support.damage import (
     DAMAGE,
     USER,
@@ -312,7 +312,7 @@ def test_first_start_and_deletes_by_an_older_build_do_not_pass_for_a_loss(
     buckets = [nodes.bucket() for _ in range(8)]
     nodes.await_repairs()
     nodes.kill(*nodes.all)
-    current, nodes.executable = nodes.executable, built("1.2.0")
+    current, nodes.executable = nodes.executable, released("1.2.0")
     nodes.start(1, 2)
     for bucket in buckets:
         must(nodes.delete(1, bucket))

@@ -16,7 +16,7 @@ import requests
 
 from tests.server.regression.background.driver import ENVIRONMENT, RETAIN_UNTIL, with_tier
 from tests.server.regression.test_integrity_lifecycle import set_rule
-from tests.support.builds import EXTENDED, built, updates_from
+from tests.support.builds import EXTENDED, built, released, updates_from
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.integrity import fixed_by
 from tests.support.network import self_signed
@@ -441,8 +441,8 @@ def test_missed_bucket_delete_keeps_what_only_the_other_site_has(nodes: Nodes) -
 def test_one_updated_site_is_enough_to_keep_a_full_bucket(tmp_path, updated: str) -> None:
     def start_site(name: str) -> Nodes:
         (tmp_path / name).mkdir()
-        patches = ["all" if name == updated else "1.2.0"]
-        return Nodes(tmp_path / name, 1, 2, executable=built(*patches))
+        executable = built("all") if name == updated else released("1.2.0")
+        return Nodes(tmp_path / name, 1, 2, executable=executable)
 
     with start_site("deleting") as deleting, start_site("keeping") as keeping:
         link_sites(deleting, keeping)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import dataclasses
 import itertools
+import shutil
 
 import pytest
 from hypothesis import given, settings
@@ -131,23 +132,23 @@ def saved(tree):
     return {str(path.relative_to(tree.current.parent)) for path in files}
 
 
-EDITS, GO = {"1.9.0/ask/ask.txt"}, {"1.9.0/ask/ask.go"}
+ASK = {"1.9.0/ask/ask.txt", "1.9.0/ask/ask.go"}
 
 
 @pytest.mark.parametrize(
     ("message", "files", "expected"),
     [
-        ("fixup! ask", {"run": GUARDED.replace("asked", "allowed")}, EDITS),
-        ("fixup! ask", {"ask": "package cmd // fixed\n"}, GO),
-        ("fixup! ask", {"more": "package cmd\n"}, EDITS),
-        ("fixup! ask\n\ncloses: DATA-1", {"ask_test": "package cmd\n"}, EDITS),
-        (f"later{HEADERS}", {"run": GUARDED.replace("asked", "allowed")}, EDITS),
+        ("fixup! ask", {"run": GUARDED.replace("asked", "allowed")}, ASK),
+        ("fixup! ask", {"ask": "package cmd // fixed\n"}, ASK),
+        ("fixup! ask", {"more": "package cmd\n"}, ASK),
+        ("fixup! ask\n\ncloses: DATA-1", {"ask_test": "package cmd\n"}, ASK),
+        (f"later{HEADERS}", {"run": GUARDED.replace("asked", "allowed")}, ASK),
         ("fixup! ask\n\njudged: Cheap.", {"more_test": "package cmd\n"}, set()),
         (f"later{HEADERS}", {"later": "package cmd\n"}, set()),
     ],
     ids=["edit", "Go file", "added file", "closes", "line taken over", "test, text", "new patch"],
 )
-def test_export_saves_only_the_released_files_that_change(tree, message, files, expected):
+def test_export_saves_only_the_released_patches_that_change(tree, message, files, expected):
     commit(tree, f"other{HEADERS}", other="package cmd\n")
     unchanged = freeze(tree, "1.9.0")
     commit(tree, message, **files)
@@ -161,38 +162,19 @@ def test_export_saves_a_released_patch_that_is_renamed_or_removed(tree):
         "-c", "user.name=test", "-c", "user.email=", "commit", "--amend", "-qm", f"new{HEADERS}"
     )
     assert "ask/ask.txt" not in exported(tree)
-    assert unchanged() and saved(tree) == EDITS | GO
+    assert unchanged() and saved(tree) == ASK
 
 
-def test_each_released_state_of_a_patch_is_saved_once(tree):
-    sets = [freeze(tree, "1.9.0"), freeze(tree, "1.10.0")]
+def test_each_set_keeps_its_own_form_of_a_patch(tree):
+    sets = [freeze(tree, "1.9.0")]
     commit(tree, "fixup! ask", ask="package second\n")
-    sets.append(freeze(tree, "1.11.0"))
+    sets.append(freeze(tree, "1.10.0"))
     for text in ("package third\n", "package fourth\n"):
         commit(tree, "fixup! ask", ask=text)
         exported(tree)
-    assert all(unchanged() for unchanged in sets)
-    assert saved(tree) == GO | {"1.11.0/ask/ask.go"}
-
-
-def test_saved_file_goes_when_its_change_is_reverted(tree):
-    unchanged, released = freeze(tree, "1.9.0"), (tree.current / "ask/ask.go").read_text()
-    for text in ("package second\n", released):
-        commit(tree, "fixup! ask", ask=text)
-        exported(tree)
-    assert unchanged() and saved(tree) == set()
-
-
-def test_file_that_two_saved_forms_share_is_saved_once_when_it_changes(tree):
-    sets = []
-    for version, word in (("1.9.0", "allowed"), ("1.10.0", "wanted")):
-        sets.append(freeze(tree, version))
-        commit(tree, "fixup! ask", run=GUARDED.replace("asked", word))
-    exported(tree)
-    commit(tree, "fixup! ask", ask="package second\n")
-    exported(tree)
-    assert all(unchanged() for unchanged in sets)
-    assert saved(tree) == EDITS | {"1.10.0/ask/ask.txt", "1.10.0/ask/ask.go"}
+    assert sets[0]()
+    shutil.rmtree(tree.current.with_name("1.9.0"))
+    assert sets[1]()
 
 
 LINES = st.lists(st.sampled_from(["", "}", "\t}", "a", "b" * 40, "\t" + "b" * 40]), max_size=8)

@@ -17,6 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release import patc
 from ansible_collections.oracle1.minio.plugins.module_utils._release.artifacts import ensure
 from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue import ReleaseError
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import patch_sets, releases
+from tests.releases import FROZEN, installed
 from tests.unit.release.release_support import LIBRARY, NATIVE, ROOT
 
 SOURCE = 'package library\n\nconst Version = "v1.1.0"\n'
@@ -149,7 +150,6 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
         "SN-2026-018",
         "CVE-2025-68470",
     }
-    assert "ORACLE1-2026-001" in open_in(role, releases.builds(catalogue, DEFAULT, ["1.2.0"]))
     upstream = releases.builds(catalogue, DEFAULT, [])
     assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 41
 
@@ -165,14 +165,13 @@ def test_patches_apply_only_to_releases_built_from_source(role, patch):
     assert own["release"].startswith(f"{published}.oracle1.")
 
 
-def test_user_can_select_bundled_patches_and_add_custom_ones(role, patch):
-    catalogue = role["releases"]["catalogue"]
-    one = releases.builds(catalogue, DEFAULT, ["SN-2026-020"])
-    assert "SN-2026-020" not in open_in(role, one) and len(open_in(role, one)) == 40
-    more = releases.builds(catalogue, DEFAULT, ["all", str(patch.parent)])
-    assert more["release"] != releases.builds(catalogue, DEFAULT)["release"]
-    with pytest.raises(ReleaseError, match="'SN-9' is neither a file nor a patch of RELEASE"):
-        releases.builds(catalogue, DEFAULT, ["SN-9"])
+def test_user_can_add_own_patches_to_a_set(role, patch):
+    alone = chosen(role, "all")
+    for own in (patch, patch.parent):
+        assert chosen(role, own) == ["SN-1"]
+        assert chosen(role, "all", own) == sorted([*alone, "SN-1"])
+        assert installed(corrections=["all", str(own)]) != installed()
+    assert "SN-1" in chosen(role, FROZEN[-1], patch)
 
 
 def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
@@ -256,38 +255,6 @@ def chosen(role, *wanted):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT, [str(one) for one in wanted])
     entry = next(item for item in built["entries"] if item["release"] == built["release"])
     return sorted(Path(path).stem for path in entry["build"]["corrections"])
-
-
-def needing(folder, name, needs):
-    path = folder / f"{name}.txt"
-    path.write_text(f"needs: {needs}\n{PATCH}")
-    return path
-
-
-def test_selecting_a_patch_also_selects_the_patches_it_depends_on(role, tmp_path, monkeypatch):
-    own = tmp_path / "1.2.0"
-    own.mkdir()
-    monkeypatch.setattr(patch_sets, "PATCHES", tmp_path)
-    (own / "series").write_text(f"release: {DEFAULT}\na.txt\nb.txt\nc.txt\nd.txt\nunrelated.txt\n")
-    for name, needs in {"a": "b,c", "b": "d", "c": "a", "d": "d", "unrelated": "a"}.items():
-        needing(own, name, needs)
-    assert chosen(role, "a") == ["a", "b", "c", "d"]
-    assert chosen(role, needing(tmp_path, "mine", "b")) == ["b", "d", "mine"]
-
-
-def test_missing_patch_dependency_is_reported(role, tmp_path, patch):
-    mine = needing(tmp_path, "mine", "SN-1")
-    with pytest.raises(ReleaseError, match="mine.txt needs the patch 'SN-1'"):
-        chosen(role, mine)
-    assert chosen(role, mine, patch) == ["SN-1", "mine"]
-
-
-def test_released_patch_names_select_the_released_code_unless_all_is_selected(role):
-    def name(*wanted):
-        return releases.builds(role["releases"]["catalogue"], DEFAULT, wanted)["release"]
-
-    assert name(*chosen(role, "1.2.0")) == name("1.1.0", "1.2.0") == f"{DEFAULT}.oracle1.bacb0965"
-    assert name("repair-journal", "1.1.0", "all") == name("all")
 
 
 def test_edit_without_its_final_dot_is_reported(patch):

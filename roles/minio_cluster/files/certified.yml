@@ -1,3 +1,0 @@
----
-# The results of the certification tests, by MinIO release. Written by `make certify`.
-{}
