@@ -4,7 +4,7 @@
 # Suites that list the same pattern share its files. The first of them proves a change, and the others follow before a release or in turn.
 
 # These suites check the whole repository. `make test` is enough for the files that they own.
-lint: [.ci/*, .config/*, .gitignore, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*, tests/certify.py]
+lint: [.ci/*, .config/*, .gitignore, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*]
 docs: ["*.md", "*LICENSE", docs/*]
 meta:
   - "{.github,meta,tests/meta}/*"
@@ -15,7 +15,6 @@ unit:
   - tests/unit/*
   - tests/{__init__,in_process,inputs,results,run,suites}.py
   - tests/owners.yml
-  - roles/minio_cluster/files/certified.yml
   - plugins/plugin_utils/{_common,_output,_preflight}/*
   - plugins/{callback/*,filter/filters.py}
   - "patches/{tools/*,[0-9]*}"

@@ -33,7 +33,7 @@ LAYERS = {
         "_host": "_network",
         "_monitoring": "_network",
         "_topology": "_network",
-        "_server": "_topology",
+        "_server": "_common _topology",
         "_preflight": "_common _network _manifest _monitoring _topology",
         "_adoption": "_topology _preflight",
         "_controller": "_common _secrets _preflight",

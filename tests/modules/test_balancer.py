@@ -29,7 +29,7 @@ from botocore.auth import S3SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
-from tests.releases import installed
+from tests.releases import BUILDS, installed
 from tests.support import ROOT
 from tests.support.collection.modules import execute, runner
 from tests.support.collection.nginx import CLIENT, PROXY, nginx, rendered
@@ -424,7 +424,7 @@ def patient(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
             "__minio_lb_hold_port": node.server_port,
             "__minio_lb_hold_switch": f"{directory}/hold",
         }
-        release = installed(corrections=["1.1.0"])
+        release = BUILDS["1.1.0"]
         text = rendered(directory, [f"127.0.0.1:{node.server_port}"], port, release, **hold)
         with nginx(directory, text, port) as server:
             yield server

@@ -8,13 +8,14 @@ from __future__ import annotations
 import json
 import shutil
 import subprocess
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from tests.modules.test_redundancy import play
-from tests.support.builds import EXTENDED, built, patched, updates_from
+from tests.support.builds import EXTENDED, built, patched, released, updates_from
 from tests.support.collection.modules import execute
 from tests.support.damage import USER, add_user, damage, lose_drive_and_restart, remove, served
 from tests.support.drives import injected, missed
@@ -50,7 +51,7 @@ def verify(nodes: Nodes) -> dict[str, dict[str, Any]]:
 @updates_from("1.2.0")
 def test_verify_names_lost_settings_and_heal_playbook_resets_them(tmp_path: Path) -> None:
     """The build of 1.2.0 writes no whole copies, so nothing can restore its files."""
-    with Nodes(tmp_path, executable=built("1.2.0")) as nodes:
+    with Nodes(tmp_path, executable=released("1.2.0")) as nodes:
         locked, versioned, plain = nodes.bucket(locked=True), nodes.bucket(True), nodes.bucket()
         must(nodes.set(1, locked, "object-lock", DEFAULT_RETENTION))
         put = {b: must(nodes.put(1, f"{b}/key", b"old")) for b in (locked, versioned, plain)}
@@ -90,19 +91,18 @@ def test_verify_names_lost_settings_and_heal_playbook_resets_them(tmp_path: Path
 
 @pytest.mark.nightly
 @pytest.mark.parametrize(
-    "patches",
-    [None, pytest.param(["1.2.0"], marks=EXTENDED), []],
+    "server",
+    [patched, pytest.param(lambda: released("1.2.0"), marks=EXTENDED), built],
     ids=["default", "1.2.0", "upstream"],
 )
 def test_verify_finds_no_damage_in_a_healthy_cluster(
-    tmp_path: Path, patches: list[str] | None
+    tmp_path: Path, server: Callable[[], str]
 ) -> None:
-    executable = "" if patches is None else built(*patches)
-    with Nodes(tmp_path, executable=executable) as nodes:
+    with Nodes(tmp_path, executable=server()) as nodes:
         nodes.file(1, "lost+found").mkdir()
         nodes.await_repairs()
         checks = verify(nodes)
-    assert checks["settings"]["detail"] == ("none is lost" if patches is None else "not reported")
+    assert checks["settings"]["detail"] == ("none is lost" if server is patched else "not reported")
     assert checks["stray data"]["detail"] == "none found"
     assert all(checks[name]["ok"] for name in ("settings", "stray data", "redundancy"))
 

@@ -21,7 +21,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Callable
 
-from tests.releases import DEFAULT, installed
+from tests.releases import installed
 from tests.resilience.clock import MOVED
 from tests.resilience.cluster import DRIVE, ROOT, Cluster, wait_until
 from tests.support.load import Load
@@ -32,11 +32,8 @@ Act = Callable[[Cluster, Load], Iterator[None]]
 VICTIM = "minio3"
 # Seconds that a temporary fault lasts: long enough for the watchdog service to detect it, but below the clients' 60 s timeout.
 HELD = 25
-# The MinIO releases that the upgrade tests move from and to. `make certify` overrides them.
-OLD, NEW = (
-    installed(os.environ.get("RESILIENCE_PREVIOUS", "RELEASE.2025-09-07T16-13-09Z")),
-    installed(os.environ.get("RESILIENCE_RELEASE", DEFAULT)),
-)
+# The MinIO releases that the upgrade tests move from and to.
+OLD, NEW = installed("RELEASE.2025-09-07T16-13-09Z"), installed()
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,6 @@ from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._common import tables
 from .._topology.topology import WIDEST_LABEL, format_rows
 from . import controller, drives, encryption, installation, neighbours, network, system
 from .model import Check, Cluster, Facts, Findings
@@ -126,10 +125,10 @@ def report(
     """
     warnings = [*variable_warnings, *hosts["warnings"], *addresses["warnings"]]
     # All tests of the collection run on the default release.
-    if release not in (defaults()["minio_release"], *tables.table("certified.yml")):
+    if release != defaults()["minio_release"]:
         warnings.append(
-            f"this collection is not tested with minio_release {release}; to test it, run `make "
-            f"certify RELEASE={release}` in a clone of the collection's repository"
+            f"this collection is not tested with minio_release {release}; try it on a test cluster "
+            "first"
         )
     return {
         "problems": [*hosts["problems"], *addresses["problems"], *ca_problems],

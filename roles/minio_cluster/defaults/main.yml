@@ -137,8 +137,8 @@ minio_tls_shared_name: "{{ minio_cluster_name }}.minio.internal"
 minio_release: RELEASE.2026-02-12T20-18-48Z
 minio_release_client: RELEASE.2025-03-13T08-02-18Z
 
-# Patches to build MinIO with. Each entry is `all` (every patch that the collection has for the release), a collection version such as `1.1.0` (the patches it
-# shipped), a patch name, or the path of your own patch file or directory. [] builds the unpatched source (docs/other_builds.md).
+# Patches to build MinIO with. Each entry is `all` (every patch that the collection has for the release), this or the previous collection version (the patches
+# it shipped), or the path of your own patch file or directory. [] builds the unpatched source (docs/other_builds.md).
 minio_release_corrections: [all]
 
 # Your own additions to the catalogue of installable MinIO releases (files/releases.yml). An entry replaces a built-in one with

@@ -289,10 +289,10 @@ argument_specs:
         default: RELEASE.2025-03-13T08-02-18Z
       minio_release_corrections:
         description:
-          - Security and data integrity patches to build the server with. C(all) selects all that the collection has for this release, and a
-            collection version such as C(1.3.0) the server of that version (C(docs/reference/patch_sets.md)). Other items are names of patches of
-            C(1.2.0), or paths of your own patch files or directories on the controller.
-          - Patches that a selected patch depends on are added. An empty list builds the unpatched upstream source.
+          - Security and data integrity patches to build the server with. C(all) selects all that the collection has for this release, and this or
+            the previous collection version the server of that version (C(docs/reference/patch_sets.md)). Other items are paths of your own patch
+            files or directories on the controller.
+          - An empty list builds the unpatched upstream source.
         type: list
         elements: str
         default: [all]

@@ -72,4 +72,4 @@ def test_preflight_report_combines_the_errors_and_warnings_of_all_checks():
 
 def test_preflight_warns_about_a_minio_release_not_tested_with_the_collection():
     (line,) = hosts.report(NOTHING, NOTHING, "RELEASE.X")["lines"]
-    assert mentions(line, "warning: ", "make certify RELEASE=RELEASE.X")
+    assert mentions(line, "warning: ", "not tested with minio_release RELEASE.X")

@@ -14,11 +14,14 @@ from ansible_collections.oracle1.minio.plugins.module_utils._report import page
 from tests import releases
 
 
-@pytest.mark.parametrize(("patches", "state"), [("all", "Healthy"), ("1.3.0", "Needs attention")])
-def test_report_with_green_tiles_is_healthy_on_the_default_build(monkeypatch, patches, state):
+@pytest.mark.parametrize(
+    ("build", "state"),
+    [(releases.installed(), "Healthy"), (releases.BUILDS["1.3.0"], "Needs attention")],
+    ids=["default", "1.3.0"],
+)
+def test_report_with_green_tiles_is_healthy_on_the_default_build(monkeypatch, build, state):
     known = yaml.safe_load((releases.ROLE / "files/releases.yml").read_text())["advisories"]
-    built = releases.builds(corrections=[patches])
-    listed = releases.releases.advisories(built["entries"], "server", built["release"], known)[
+    listed = releases.releases.advisories(releases.builds()["entries"], "server", build, known)[
         "open"
     ]
     monkeypatch.setattr(page, "tiles", lambda _measured: ("", []))
