@@ -29,7 +29,6 @@ from tests.support.builds import EXTENDED, released, unpatched
 from tests.support.nodes import Nodes
 
 Test = Callable[..., None]
-BUILDS = ["patched", pytest.param("unpatched", marks=EXTENDED)]
 SHARED = pytest.StashKey[Nodes]()
 
 
@@ -66,6 +65,7 @@ def fixed_by(
     own: bool = False,
     passes_unpatched: bool = False,
     fails_on: str = "",
+    gate: bool = False,
     **layout: Any,
 ) -> Callable[[Test], Test]:
     """Mark a test as the regression test of a MinIO patch, and pass it a running cluster as its first argument, `nodes`.
@@ -75,7 +75,7 @@ def fixed_by(
 
     `passes_unpatched` marks a test of behaviour that the patch must not break. Such a test runs as
     [patched] only. `fails_on` names a release whose server has the bug, such as "1.2.0".
-    [unpatched] then runs on that server, built from Git.
+    [unpatched] then runs on that server, built from Git. `gate` gives that mark to [patched] only.
     """
 
     def decorate(test: Test) -> Test:
@@ -88,6 +88,8 @@ def fixed_by(
                 with _own(request, **layout) if own or layout else _shared(request) as nodes:
                     test(nodes, **arguments)
                 return
+            if fails_on and request.node.get_closest_marker("gate"):
+                pytest.fail(f"`make test` has no Git history to build {fails_on}. Use gate=True")
             # Start a new unpatched cluster for each test, because the data damage that one test causes could fail the next.
             faulty = released(fails_on) if fails_on else unpatched()
             with _own(request, executable=faulty, **layout) as nodes:
@@ -104,6 +106,10 @@ def fixed_by(
                 for name in ("request", "build", *others)
             ]
         )
-        return pytest.mark.parametrize("build", BUILDS[:1] if passes_unpatched else BUILDS)(run)
+        builds = [
+            pytest.param("patched", marks=[pytest.mark.gate] * gate),
+            pytest.param("unpatched", marks=EXTENDED),
+        ]
+        return pytest.mark.parametrize("build", builds[:1] if passes_unpatched else builds)(run)
 
     return decorate

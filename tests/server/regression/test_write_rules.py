@@ -82,8 +82,7 @@ def test_each_cell_of_a_move_names_a_test_or_a_reason():
     assert [cell for cell in MOVES.values() if " " not in cell and f"def {cell}(" not in code] == []
 
 
-@pytest.mark.gate
-@fixed_by("locks-guard-removals", **ONE)
+@fixed_by("locks-guard-removals", gate=True, **ONE)
 def test_locked_version_keeps_its_bytes(nodes: Nodes) -> None:
     writes = prepared(nodes, nodes.bucket(locked=True), **LOCK)
     # The source of the copy onto itself is a newer version, whose data it would share.
