@@ -180,7 +180,7 @@ def evaluate(expression: str, given: Mapping[str, Any], role: str = "minio_clust
 
 def render(template: str, given: Mapping[str, Any]) -> str:
     _, role, _, name = template.split("/", 3)
-    return evaluate(f"lookup('oracle1.minio.template', '{name}')", given, role)
+    return evaluate(f"lookup('ansible.builtin.template', '{name}')", given, role)
 
 
 def read(template: str, given: Mapping[str, Any]) -> Any:

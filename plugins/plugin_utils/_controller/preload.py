@@ -30,7 +30,6 @@ LOOKUPS = (
     "oracle1.minio.certificate_files",
     "oracle1.minio.preflight_options",
     "oracle1.minio.secret",
-    "oracle1.minio.template",
 )
 CODE = (
     ".._topology.drive_plan",

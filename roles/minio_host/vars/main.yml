@@ -45,8 +45,8 @@ __minio_ufw_application: /etc/ufw/applications.d/{{ __minio_firewalld_service }}
 # Allow rules of the nftables firewall, and the hosts whose address is unknown.
 __minio_firewall: >-
   {{ __minio_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
-__minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"
-__minio_firewall_service: "{{ lookup('oracle1.minio.template', 'firewall.service.j2') }}"
+__minio_firewall_text: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
+__minio_firewall_service: "{{ lookup('ansible.builtin.template', 'firewall.service.j2') }}"
 __minio_firewall_name: "rules_{{ (__minio_firewall_text ~ __minio_firewall_service) | hash('sha1') }}"
 __minio_firewall_file: /etc/minio-firewall.nft
 __minio_firewall_unit: minio-firewall.service

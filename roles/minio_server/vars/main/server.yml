@@ -112,7 +112,7 @@ __minio_server_pending: >-
   {{ (['binary'] if __minio_server_binary in __minio_server_pending_paths or __minio_server_copy | default({}) is changed else [])
   + (['unit'] if __minio_server_unit_file in __minio_server_pending_paths else []) }}
 __minio_server_pending_environment: >-
-  {{ lookup('oracle1.minio.template', 'environment.j2') if __minio_server_environment_file in __minio_server_pending_paths else '' }}
+  {{ lookup('ansible.builtin.template', 'environment.j2') if __minio_server_environment_file in __minio_server_pending_paths else '' }}
 
 __minio_server_play_nodes: "{{ __minio_nodes | select('in', __minio_server_present | default(ansible_play_hosts)) | list }}"
 __minio_server_plan: >-
@@ -162,11 +162,11 @@ __minio_server_files:
   - "{{ __minio_server_key_files if __minio_server_has_key else [] }}"
   - "{{ __minio_server_graph_files if __minio_monitors else [{'path': __minio_server_graph_file, 'state': 'absent'}] }}"
   - path: "{{ __minio_server_environment_file }}"
-    secret: "{{ lookup('oracle1.minio.template', 'environment.j2') }}"
+    secret: "{{ lookup('ansible.builtin.template', 'environment.j2') }}"
     group: "{{ minio_server_group }}"
     mode: "0640"
   - path: "{{ __minio_server_unit_file }}"
-    content: "{{ lookup('oracle1.minio.template', 'minio.service.j2') }}"
+    content: "{{ lookup('ansible.builtin.template', 'minio.service.j2') }}"
     validate: >-
       sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
       r=$?; rm -r $d; exit $r'
@@ -174,7 +174,7 @@ __minio_server_files:
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
   - path: "{{ __minio_server_config_file }}"
-    content: "{{ lookup('oracle1.minio.template', 'config.yml.j2') }}"
+    content: "{{ lookup('ansible.builtin.template', 'config.yml.j2') }}"
     owner: "{{ minio_server_user }}"
     group: "{{ minio_server_group }}"
     mode: "0400"
@@ -192,7 +192,7 @@ __minio_server_graph_file: /etc/minio/console-prometheus.json
 __minio_server_graph_files:
   - {path: "{{ __minio_server_graph_file | dirname }}", state: directory}
   - path: "{{ __minio_server_graph_file }}"
-    secret: "{{ lookup('oracle1.minio.template', 'console-prometheus.json.j2') | string }}"
+    secret: "{{ lookup('ansible.builtin.template', 'console-prometheus.json.j2') | string }}"
     group: "{{ minio_server_group }}"
     mode: "0640"
 # The block in /etc/hosts that lists the names of the nodes.
@@ -201,7 +201,7 @@ __minio_server_name_block:
   state: block
   marker: MinIO nodes of {{ minio_cluster_name }}
 __minio_server_names: >-
-  {{ [__minio_server_name_block | combine({'content': lookup('oracle1.minio.template', 'hosts.j2')})]
+  {{ [__minio_server_name_block | combine({'content': lookup('ansible.builtin.template', 'hosts.j2')})]
   if minio_server_manage_hosts_file | bool else [__minio_server_name_block | combine({'content': ''})] if __minio_server_block_is_unused else [] }}
 # Whether our block in /etc/hosts can be removed, because every node name also resolves without it. Used only with minio_server_manage_hosts_file off.
 __minio_server_block_is_unused: "{{ __minio_preflight_host.facts.only_in_block | default(none) == [] }}"
