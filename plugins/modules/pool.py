@@ -13,6 +13,11 @@ description:
     rebalances data across pools.
   - This module does not add or remove pools. That requires changing the command line of all servers
     and restarting them.
+  - Starts a decommission or rebalance only if every node is online, and runs a patched build of
+    version 1.5.0 or later of this collection. Other servers lose data in a move. Stopping a move
+    works on every server.
+  - The module cannot tell which patches a custom selection has. C(decommission.yml) and
+    C(rebalance.yml) check that, too.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -20,8 +25,7 @@ options:
     description:
       - V(list) returns the pools and changes nothing.
       - V(decommission) moves all objects off O(pool). Changes nothing if the decommission is
-        running or complete. On other builds than the default, clients must not write during it,
-        and M(oracle1.minio.pool_content_info) lists the objects that MinIO would damage.
+        running or complete.
       - V(cancel_decommission) stops a decommission. Moved objects are not moved back, and the pool
         accepts no new objects, even after a restart.
       - V(recommission) also stops a decommission, and the pool accepts new objects again. It needs

@@ -13,10 +13,6 @@ DRIVE = {"minio_topology_host": "minio2", "minio_topology_drive": "/mnt"}
 @pytest.mark.parametrize(
     ("playbook", "situation", "variables", "words"),
     [
-        ("decommission", "two_pools", {}, "Stop all clients that write"),
-        ("decommission", "two_pools writes_stopped older_copy", {}, "objects would revert"),
-        ("rebalance", "two_pools uneven", {}, "Stop all clients that write"),
-        ("rebalance", "two_pools uneven writes_stopped older_copy", {}, "objects would revert"),
         ("replace_drive", "", {"minio_topology_host": "minio9"}, 'minio_topology_host is "minio9"'),
         ("replace_drive", "", DRIVE, 'minio_topology_drive "/mnt"'),
         ("replace_drive", "new_drive", {}, "a healthy drive is not replaced"),
@@ -26,3 +22,23 @@ def test_dangerous_request_is_rejected(playbook, situation, variables, words):
     row = Row(playbook, "minio_operations", "", None, "failure", words, situation)
     (message,) = observe(row, variables)
     assert message.startswith("Nothing was changed.") and words in message
+
+
+@pytest.mark.parametrize(
+    ("playbook", "stop"), [("decommission", "cancel_decommission"), ("rebalance", "stop_rebalance")]
+)
+@pytest.mark.parametrize("build", ["upstream", "unknown"])
+def test_move_needs_the_patches_and_its_stop_does_not(playbook: str, stop: str, build: str) -> None:
+    row = Row(playbook, "minio_operations", "", None, "failure", "", f"two_pools one_{build}")
+    message = next(observe(row, {}))
+    assert message.startswith("Nothing was changed.") and "DATA-92" in message
+    assert "Update first" in message and "playbooks/upgrade.yml -i /project/inventory" in message
+    stopping = {"minio_topology_stop": True}
+    assert list(observe(row, stopping)) == []
+    assert list(observe(row._replace(place="pool.action"), stopping)) == [stop]
+
+
+@pytest.mark.parametrize("playbook", ["decommission", "rebalance"])
+def test_move_starts_on_the_default_build(playbook: str) -> None:
+    row = Row(playbook, "minio_operations", "", None, "failure", "", "two_pools")
+    assert list(observe(row, {})) == []

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.builds import patched
+from tests.support.builds import patched, unpatched
 from tests.support.collection.modules import runner
-from tests.support.server import running
+from tests.support.server import Server, running
 
 KEYS = 250
 
@@ -138,15 +138,16 @@ def free(server, pool):
 
 
 @pytest.fixture
-def uneven(tmp_path, monkeypatch):
+def uneven(request, tmp_path, monkeypatch):
     """A server with a small tmpfs for each drive. The drives of the first pool are half full."""
     script, drives = (
         tmp_path / "minio",
         [tmp_path / f"data/{pool}{number}" for pool in "de" for number in range(1, 5)],
     )
+    build = getattr(request, "param", patched)
     mounts = " && ".join(f"mount -t tmpfs -o size=32m none {drive}" for drive in drives)
     script.write_text(
-        f'#!/bin/sh\nexec unshare --user --map-root-user --mount sh -c \'{mounts} && exec "$@"\' sh {patched()} "$@"\n'
+        f'#!/bin/sh\nexec unshare --user --map-root-user --mount sh -c \'{mounts} && exec "$@"\' sh {build()} "$@"\n'
     )
     script.chmod(0o755)
     monkeypatch.setenv("MINIO_BINARY", str(script))
@@ -246,3 +247,15 @@ def test_single_pool_cannot_be_decommissioned_or_rebalanced(run):
         "there is no such pool; the pools are: 0 ("
         in run("pool", {"action": "cancel_decommission", "pool": "7"})["msg"]
     )
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("uneven", [unpatched], indirect=True)
+def test_unpatched_server_starts_no_rebalance_but_stops_a_running_one(uneven: Server) -> None:
+    run = runner(uneven)
+    refused = run("pool", {"action": "rebalance"})
+    assert refused["failed"] and "update first" in refused["msg"]
+    assert run("pool", {})["pool"]["rebalance"]["state"] == "none"
+    uneven.mc("admin", "rebalance", "start", "s3")
+    stopped = run("pool", {"action": "stop_rebalance"})
+    assert stopped["changed"] and stopped["pool"]["rebalance"]["state"] == "stopped"

@@ -33,9 +33,7 @@ EXPANDED, SHRUNK, REPLACED = (
 )
 FIRST, SECOND = ["minio1", "minio2", "minio3"], ["minio4", "minio5", "minio6"]
 SECOND_POOL = ["-e", "minio_topology_pool=2"]
-STOPPED, ASIDE = "-eminio_topology_writes_stopped=true", "-eminio_topology_set_aside=true"
-# Makes the playbooks treat the server like an older build.
-OLD_BUILD = "-e__minio_topology_live=false"
+STOPPED = "-eminio_topology_writes_stopped=true"
 # The number of slow uploads that stay open during a decommission. MinIO picks each upload's pool at
 # random. With six uploads, at least one almost always goes to the pool being decommissioned.
 LATE = 6
@@ -275,7 +273,7 @@ def test_upload_that_finishes_after_a_pool_decommission_is_not_lost(
     # Wait until the server has chosen a pool for each upload.
     time.sleep(5)
     with clients(cluster, mix=READING) as reading:
-        moved = green(play("decommission", OLD_BUILD, *SECOND_POOL, STOPPED, ASIDE, *EXPANDED))
+        moved = green(play("decommission", *SECOND_POOL, STOPPED, *EXPANDED))
     ending.set()
     for upload in late:
         upload.join()

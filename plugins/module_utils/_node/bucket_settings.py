@@ -47,7 +47,7 @@ def outdated(files: Mapping[str, bytes], set_size: int) -> list[str]:
 
 def _written(content: bytes) -> int | None:
     try:
-        return max(version.milliseconds for version in xl_meta.versions(content))
+        return max(xl_meta.versions(content))
     except ValueError:
         return None
 

@@ -13,28 +13,14 @@ from __future__ import annotations
 
 import struct
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 NAME = "xl.meta"
 _MAGIC = b"XL2 \x01\x00"
-_DELETE_MARKER = 2
 _FREE_VERSION = 1
 
 
-@dataclass(frozen=True)
-class Version:
-    """One version of an object.
-
-    `null` marks the version without an id, which the next unversioned write replaces.
-    """
-
-    null: bool
-    milliseconds: int
-    marker: bool
-
-
-def versions(content: bytes) -> list[Version]:
-    """Parse the object versions that S3 clients can see from the content of an xl.meta file.
+def versions(content: bytes) -> list[int]:
+    """Return the time, in Unix milliseconds, of each version in an xl.meta that clients can see.
 
     Raises ValueError for an unknown format.
     """
@@ -56,19 +42,19 @@ def versions(content: bytes) -> list[Version]:
     return [version for version in found if version is not None]
 
 
-def _header(data: bytes) -> Version | None:
+def _header(data: bytes) -> int | None:
     if data[0] & 0xF0 != 0x90:
         raise ValueError("invalid xl.meta: the header of an object version is not an array")
-    identity, at = _bytes(data, 1)
+    _identity, at = _bytes(data, 1)
     nanoseconds, at = _number(data, at)
     _signature, at = _bytes(data, at)
-    kind, at = _number(data, at)
+    _kind, at = _number(data, at)
     flags, at = _number(data, at)
     if flags & _FREE_VERSION:
         # Skip what MinIO calls a free version: a deleted version whose data still awaits removal
         # from a remote tier. Clients do not see it.
         return None
-    return Version(not any(identity), nanoseconds // 10**6, kind == _DELETE_MARKER)
+    return nanoseconds // 10**6
 
 
 _NUMBERS = {

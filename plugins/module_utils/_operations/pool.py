@@ -31,6 +31,8 @@ RULES: dict[str, Any] = {"required_if": [("action", name, ["pool"]) for name in 
 STOPPED = ("canceled", "failed")
 # MinIO rebalances a pool only if it is over 5 percentage points fuller than the whole cluster.
 TOLERANCE = 0.05
+# A patched build reports COMMIT.oracle1.HASH. Those of 1.1.0 to 1.4.0 still lose data in a move.
+UNSAFE_BUILDS = ("d74f2a11", "bacb0965", "70d6e46b", "67161c85")
 
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
@@ -139,6 +141,25 @@ def _end_broken_rebalance(client: Client, there: Mapping[str, Any]) -> None:
         client.admin("POST", "rebalance/stop", attempt="stop the failed rebalance")
 
 
+def _require_safe_moves(client: Client, attempt: str) -> None:
+    """Fail unless every node reports a build that moves objects without loss."""
+    servers = client.admin("GET", "info", attempt="read the nodes' builds").json()["servers"]
+    if silent := [server["endpoint"] for server in servers if server.get("state") != "online"]:
+        raise NotPossible(
+            f"the build of {', '.join(silent)} is unknown; bring every node online first",
+            attempt=attempt,
+        )
+    for server in servers:
+        build = server.get("commitID", "").partition(".oracle1.")[2]
+        if not build or build in UNSAFE_BUILDS:
+            raise NotPossible(
+                f"{server['endpoint']} runs a build that can lose data in a move (commit "
+                f"{server.get('commitID')}); update first, to the default build: "
+                "ansible-playbook oracle1.minio.upgrade -i INVENTORY",
+                attempt=attempt,
+            )
+
+
 def _decommission(
     client: Client, there: dict[str, Any], pool: dict[str, Any], params: Mapping[str, Any]
 ) -> Step:
@@ -164,6 +185,8 @@ def _decommission(
             subject=subject,
             attempt=attempt,
         )
+    if begin:
+        _require_safe_moves(client, attempt)
 
     def act() -> tuple[bool, Mapping[str, Any]]:
         if begin:
@@ -326,6 +349,8 @@ def _rebalance(client: Client, there: dict[str, Any], params: Mapping[str, Any])
     if not running and any(pool["state"] != "serving" for pool in there["pools"]):
         raise NotPossible(_busy(there["pools"]), attempt="rebalance")
     begin = not running and _is_uneven(client)
+    if begin:
+        _require_safe_moves(client, "rebalance")
     there = {**there, "uneven": begin}
     if not begin and not (running and params["wait"]):
         return Step(False, there)

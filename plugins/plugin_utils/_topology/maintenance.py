@@ -99,19 +99,14 @@ def _hidden_objects(nodes: Sequence[str], hostvars: HostVars) -> list[str]:
     return sorted(names.values(), key=str.lower)
 
 
-def fixed_faults(
-    entries: Sequence[Result], release: str, hosts: Sequence[str], hostvars: HostVars
-) -> list[str]:
-    """IDs of the data integrity bugs that `release` fixes. Empty unless every node runs it."""
-    running = {
-        hostvars[host].get("__minio_topology_server", {}).get("running_release", "")
-        for host in hosts
-    }
-    if running != {release}:
-        return []
-    return [
-        fault
+def fixed_faults(entries: Sequence[Result], hosts: Sequence[str], hostvars: HostVars) -> list[str]:
+    """IDs of the data integrity bugs that are fixed on every node. An unknown build fixes none."""
+    fixed = {
+        entry["release"]: entry.get("fixed_faults", [])
         for entry in entries
-        if entry["component"] == "server" and entry["release"] == release
-        for fault in entry.get("fixed_faults", [])
+        if entry["component"] == "server"
+    }
+    running = [
+        hostvars[host].get("__minio_topology_server", {}).get("running_release") for host in hosts
     ]
+    return sorted(set.intersection(*(set(fixed.get(release, [])) for release in running)))

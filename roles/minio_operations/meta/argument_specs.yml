@@ -163,16 +163,7 @@ argument_specs:
         default: false
         version_added: 1.5.0
       minio_topology_writes_stopped:
-        description:
-          - Confirms that no client writes objects or changes buckets and accounts. A decommission then gives up the pool's open uploads.
-          - Required for a decommission or rebalance, unless all nodes run the default build.
-        type: bool
-        default: false
-      minio_topology_set_aside:
-        description:
-          - Whether to move outdated copies of objects that are newer in another pool to C(.minio.sys/superseded) on their drives.
-            If false, the playbook fails when it finds such copies, because MinIO could restore them when it moves objects.
-            The default build does not restore them, so the variable has no effect there.
+        description: Confirms that no client writes any more, so that a decommission gives up the open multipart uploads of its pool.
         type: bool
         default: false
       minio_adopt_endpoint:

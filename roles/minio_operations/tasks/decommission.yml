@@ -2,6 +2,10 @@
 - name: decommission | Read the cluster state
   ansible.builtin.import_tasks: pools/state.yml
 
+- name: decommission | Require servers that move objects safely
+  ansible.builtin.include_tasks: pools/require_patches.yml
+  when: not __minio_topology_stopping
+
 - name: decommission | Check that the other pools have enough free space
   ansible.builtin.assert:
     that: __minio_topology_room.problems | length == 0 or (__minio_topology_stopping and __minio_topology_room.state != '')
@@ -14,28 +18,6 @@
   ansible.builtin.debug:
     msg: "{{ __minio_topology_room.note }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
-
-- name: decommission | Read the running release of each node
-  ansible.builtin.include_tasks: pools/read_release.yml
-  when: not __minio_topology_stopping
-
-- name: decommission | Find lifecycle rules with which MinIO would lose versions
-  ansible.builtin.include_tasks: pools/refuse_expiry.yml
-  when: not __minio_topology_stopping
-
-- name: decommission | Require that clients have stopped writing
-  ansible.builtin.include_tasks: pools/refuse_writes.yml
-  when: not __minio_topology_stopping
-
-- name: decommission | Find objects that MinIO would damage
-  ansible.builtin.include_tasks: pools/refuse_damage.yml
-  # This check is reliable only while no objects change. Skip it if the decommission is already
-  # running, or if clients have not stopped writing (which check mode allows).
-  when:
-    - minio_topology_writes_stopped | bool
-    - not __minio_topology_stopping
-    - not __minio_topology_live | bool
-    - __minio_topology_room.state != 'active'
 
 - name: decommission | Start or cancel the decommission
   ansible.builtin.include_tasks: pools/move_objects.yml

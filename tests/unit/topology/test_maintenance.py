@@ -66,19 +66,24 @@ def test_heal_report_for_unpatched_minio_also_lists_repaired_bucket_settings():
 
 @pytest.mark.parametrize(
     ("second", "fixed"),
-    [({"running_release": "new"}, ["DATA-7"]), ({"running_release": "old"}, []), ({}, [])],
+    [
+        ({"running_release": "new"}, ["DATA-1", "DATA-7"]),
+        ({"running_release": "old"}, ["DATA-1"]),
+        ({"running_release": "other"}, []),
+        ({}, []),
+    ],
 )
-def test_data_loss_bug_counts_as_fixed_only_if_every_node_runs_the_fixed_release(second, fixed):
+def test_data_loss_bug_counts_as_fixed_only_if_every_node_runs_a_fixed_release(second, fixed):
     entries = [
         {"component": "server", "release": "old", "fixed_faults": ["DATA-1"]},
-        {"component": "server", "release": "new", "fixed_faults": ["DATA-7"]},
+        {"component": "server", "release": "new", "fixed_faults": ["DATA-1", "DATA-7"]},
         {"component": "client", "release": "new", "fixed_faults": ["DATA-2"]},
     ]
     hostvars = {
         "minio1": {"__minio_topology_server": {"running_release": "new"}},
         "minio2": {"__minio_topology_server": second},
     }
-    assert maintenance.fixed_faults(entries, "new", list(hostvars), hostvars) == fixed
+    assert maintenance.fixed_faults(entries, list(hostvars), hostvars) == fixed
 
 
 @pytest.mark.parametrize(

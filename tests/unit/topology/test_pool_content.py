@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Scanning a pool's drives: objects that are unsafe to move, and whether the pool is empty."""
+"""Scanning a pool's drives: their objects, and whether the pool is empty."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def drive(root: Path, objects: dict[str, bytes] | None = None) -> str:
 
 def test_object_versions_are_parsed_from_minio_xl_meta_files():
     found = xl_meta.versions(meta((False, 9, 1, 4), (True, 8, 2, 0), (True, 7, 1, 1)))
-    assert found == [xl_meta.Version(False, 9, False), xl_meta.Version(True, 8, True)]
+    assert found == [9, 8]
 
 
 @pytest.mark.parametrize(
@@ -84,8 +84,6 @@ def test_drive_scan_does_not_mistake_a_uuid_object_key_for_a_minio_data_director
     one, key = meta((True, 1, 1, 0)), "a/00000000-0000-4000-8000-000000000001"
     where = drive(tmp_path, {"a": one, key: one})
     assert pool.objects([where])[1].names == [f"bucket/{key}"]
-    assert not pool.may_be_set_aside(where, "bucket/a")
-    assert pool.may_be_set_aside(where, f"bucket/{key}")
 
 
 def test_drive_scan_limits_the_listed_object_names_but_counts_all_objects():
@@ -112,6 +110,15 @@ def test_drive_scan_lists_iam_and_bucket_metadata_files_but_not_usage_caches(tmp
     assert pool.objects([where])[0].count == 0
 
 
+def test_drive_scan_ignores_copies_that_an_earlier_release_set_aside(tmp_path: Path) -> None:
+    where = drive(tmp_path)
+    copy = tmp_path / ".minio.sys/superseded/20260101T000000Z/bucket/a/xl.meta"
+    copy.parent.mkdir(parents=True)
+    copy.write_bytes(meta((True, 1, 1, 0)))
+    assert not pool_content.left({"minio1": pool.survey([where])}, ["minio1"])["left"]
+    assert copy.exists()
+
+
 def test_drive_scan_fails_on_an_unmounted_drive_or_invalid_object_metadata(tmp_path):
     with pytest.raises(pool.Unreadable, match="not mounted"):
         pool.folders([str(tmp_path)])
@@ -121,217 +128,17 @@ def test_drive_scan_fails_on_an_unmounted_drive_or_invalid_object_metadata(tmp_p
     assert pool.read(where, "bucket/b") == pool.read(where, "bucket/a/xl.meta/c") == []
 
 
-OLD, NEW, ID = (
-    xl_meta.Version(True, 1, False),
-    xl_meta.Version(True, 2, False),
-    xl_meta.Version(False, 2, False),
-)
-MARKER = xl_meta.Version(False, 3, True)
-
-
-def listed(*versions: xl_meta.Version) -> list[pool.Listed]:
-    return [
-        pool.Listed("key", version.null, version.milliseconds, version.marker)
-        for version in versions
-    ]
-
-
-@pytest.mark.parametrize(
-    ("held", "seen", "fault"),
-    [
-        ([NEW], [NEW], ""),
-        ([OLD], [NEW], "superseded"),
-        ([NEW], [NEW, OLD], ""),
-        ([ID, OLD], [ID, NEW], "superseded"),
-        ([ID], [ID, NEW], ""),
-        ([MARKER], [MARKER, ID], "marker"),
-        ([MARKER], [MARKER], ""),
-        ([MARKER, ID], [MARKER, ID, OLD], ""),
-        ([ID], [MARKER, ID], ""),
-        ([xl_meta.Version(False, 1, True)], [NEW, xl_meta.Version(False, 1, True)], ""),
-    ],
-)
-def test_outdated_object_copies_and_lone_delete_markers_are_unsafe_to_move_between_pools(
-    held, seen, fault
-):
-    assert pool.fault(held, listed(*seen)) == fault
-
-
-class Served:
-    """A fake S3 server that lists the given object versions."""
-
-    def __init__(self, versions: dict[str, list[xl_meta.Version]]) -> None:
-        self.keys = {
-            key: [pool.Listed(key, v.null, v.milliseconds, v.marker) for v in found]
-            for key, found in versions.items()
-        }
-
-    def buckets(self) -> list[str]:
-        return ["bucket", "elsewhere"]
-
-    def versions(self, _bucket: str) -> Any:
-        return iter([version for found in self.keys.values() for version in found])
-
-
-def test_only_outdated_object_copies_are_moved_aside_before_a_pool_is_decommissioned(tmp_path):
-    old = meta((True, 1, 1, 0))
-    where = drive(
-        tmp_path,
-        {
-            "a": old,
-            "b": meta((True, 2, 1, 0)),
-            "dir__XLDIR__": old,
-            "mixed": meta((False, 2, 1, 0), (True, 1, 1, 0)),
-            "parent": old,
-            "parent/below": old,
-            "gone": meta((False, 3, 2, 0)),
-        },
-    )
-    server = Served(
-        {
-            "a": [NEW],
-            "b": [NEW],
-            "dir/": [NEW],
-            "mixed": [ID, NEW],
-            "parent": [NEW],
-            "gone": [MARKER, ID],
-            "absent": [NEW],
-        }
-    )
-    looked = pool.survey([where], server)
-    assert looked["superseded"]["names"] == ["bucket/a", "bucket/dir/"]
-    assert (looked["stuck"]["names"], looked["markers"]["names"], looked["due"]) == (
-        ["bucket/mixed", "bucket/parent"],
-        ["bucket/gone"],
-        2,
-    )
-    assert (tmp_path / "bucket/a/xl.meta").exists()
-
-    (tmp_path / ".minio.sys/config/x").mkdir(parents=True)
-    (tmp_path / ".minio.sys/config/x/xl.meta").write_bytes(old)
-    assert (
-        pool.survey(
-            [where], server, [".minio.sys/config/x", ".minio.sys/config/of another node"], act=True
-        )["due"]
-        == 3
-    )
-    kept = {
-        str(path.relative_to(tmp_path)).partition("/superseded/")[2].partition("/")[2]
-        for path in tmp_path.glob(".minio.sys/superseded/**/xl.meta")
-    }
-    assert kept == {
-        "bucket/a/xl.meta",
-        "bucket/dir__XLDIR__/xl.meta",
-        ".minio.sys/config/x/xl.meta",
-    }
-    assert (
-        pool.survey([where], server)["due"] == 0 and (tmp_path / "bucket/parent/xl.meta").exists()
-    )
-
-
-@pytest.mark.parametrize(
-    ("stamp", "expected"), [("1970-01-01T00:00:01.234Z", 1234), ("1970-01-01T00:00:01Z", 1000)]
-)
-def test_s3_timestamps_are_converted_to_milliseconds(stamp, expected):
-    assert pool.milliseconds(stamp) == expected
-
-
 def content(**found: Any) -> dict[str, Any]:
     kinds = {
         kind: {"count": len(found.get(kind, [])), "names": found.get(kind, [])}
-        for kind in ("objects", "nested", "superseded", "stuck", "markers")
+        for kind in ("objects", "nested")
     }
     return {
         **kinds,
         "drives": found.get("drives", 1),
         "uploads": found.get("uploads", 0),
         "settings": found.get("settings", {}),
-        "due": 0,
     }
-
-
-@pytest.mark.parametrize(
-    ("kind", "problem"),
-    [
-        ("superseded", "minio_topology_set_aside=true"),
-        ("stuck", "cannot be set aside"),
-        ("nested", "would be deleted"),
-        ("markers", "delete marker"),
-    ],
-)
-def test_decommission_check_reports_objects_that_are_unsafe_to_move_to_another_pool(kind, problem):
-    contents = {
-        "minio1": content(),
-        "minio4": content(**{kind: ["bucket/key"]}),
-        "minio5": content(**{kind: ["bucket/key"]}),
-    }
-    found = pool_content.moving(contents, ["minio4", "minio5"], "decommission")["problems"]
-    assert (
-        len(found) == 1
-        and problem in found[0]
-        and found[0].startswith("1 objects")
-        and "(bucket/key)" in found[0]
-    )
-    assert pool_content.moving(contents, ["minio1"], "decommission")["problems"] == []
-
-
-@pytest.mark.parametrize(
-    ("fixed", "problems"), [(["DATA-7"], 2), (["DATA-8"], 2), (["DATA-7", "DATA-8"], 1)]
-)
-def test_decommissioning_a_pool_with_nested_objects_requires_patched_minio(fixed, problems):
-    contents = {"minio4": content(nested=["bucket/a/b"], markers=["bucket/c"])}
-    found = pool_content.moving(contents, ["minio4"], "decommission", fixed=fixed)
-    assert len(found["problems"]) == problems
-
-
-@pytest.mark.parametrize(
-    ("bucket", "rule", "unsafe"),
-    [
-        ({"versioning": "enabled"}, {"expire_days": 365}, True),
-        ({"versioning": "suspended"}, {"expire_date": "2099-01-01"}, True),
-        ({"object_lock": True}, {"expire_days": 1}, True),
-        ({}, {"expire_days": 1}, False),
-        ({"versioning": "enabled"}, {"expire_days": 1, "enabled": False}, False),
-        ({"versioning": "enabled"}, {"noncurrent_expire_days": 1}, False),
-    ],
-)
-def test_only_expiry_of_current_versions_endangers_a_decommission(bucket, rule, unsafe):
-    buckets = [{"name": "plain"}, {"name": "docs", "lifecycle": [{"id": "old", **rule}], **bucket}]
-    found = pool_content.moving({}, [], "decommission", buckets=buckets)["problems"]
-    assert ["versions: old (bucket docs)." in problem for problem in found] == [True] * unsafe
-    patched = pool_content.moving({}, [], "decommission", fixed=["DATA-38"], buckets=buckets)
-    assert patched["problems"] == []
-
-
-def test_outdated_copies_of_minio_metadata_block_a_decommission_but_not_a_rebalance():
-    contents = {
-        "minio1": content(settings={"a": 2, "b": 1, "d": 1}),
-        "minio2": content(settings={"a": 3}),
-        "minio4": content(settings={"a": 2, "b": 2, "c": 1}),
-        "minio5": content(settings={"a": 1}),
-    }
-    leaving = ["minio4", "minio5"]
-    found = pool_content.moving(contents, leaving, "decommission")
-    assert (
-        found["settings"] == ["a"]
-        and found["due"]
-        and found["problems"][0].startswith("1 settings")
-        and "minio_topology_set_aside=true" in found["problems"][0]
-    )
-    assert pool_content.moving(contents, leaving, "decommission", True) == {**found, "problems": []}
-    assert pool_content.moving(contents, leaving, "rebalance") == {
-        "problems": [],
-        "note": "",
-        "settings": [],
-        "due": False,
-    }
-
-
-def test_decommission_check_mentions_incomplete_multipart_uploads():
-    assert (
-        "2 multipart uploads"
-        in pool_content.moving({"minio4": content(uploads=2)}, ["minio4"], "decommission")["note"]
-    )
 
 
 @pytest.mark.parametrize(

@@ -13,11 +13,5 @@ minio_topology_stop: false
 # Cancel the pool's decommission, and let the pool accept new objects again. Moved objects stay where they are.
 minio_topology_recommission: false
 
-# Confirms that all clients have stopped writing, and gives up the open uploads of a decommissioned pool. Other builds of MinIO than
-# the default need it to move objects (docs/other_builds.md).
+# Confirms that no client writes any more, so that a decommission gives up the open multipart uploads of its pool.
 minio_topology_writes_stopped: false
-
-# If two pools have a copy of an object, a decommission or rebalance can overwrite the newer copy
-# with the older one. `true` first moves such older copies to .minio.sys/superseded on their drives.
-# `false` makes the playbook fail if it finds any.
-minio_topology_set_aside: false

@@ -2,9 +2,6 @@
 - name: pools | check_emptied | Find remaining objects on the drives
   ansible.builtin.include_tasks: pools/list_objects.yml
   vars:
-    __minio_topology_aside: false
-    __minio_topology_only_drives: true
-    __minio_topology_sources: []
     __minio_topology_shares: "{{ [{'drives': __minio_topology_dropped}] if __minio_topology_dropped else [] }}"
 
 - name: pools | check_emptied | Check that no readable object is left in the pool

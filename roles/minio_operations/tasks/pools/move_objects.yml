@@ -16,9 +16,6 @@
 
 - name: pools | move_objects | Find remaining objects on the drives
   ansible.builtin.include_tasks: pools/list_objects.yml
-  vars:
-    __minio_topology_aside: false
-    __minio_topology_only_drives: true
   when:
     - not __minio_topology_stopping
     - not ansible_check_mode

@@ -1,10 +1,6 @@
 ---
 # Decommissions the pool a second time, to move objects that arrived during the first pass. An upload that began before a
 # decommission can end up in that pool.
-- name: pools | move_rest | Find objects that MinIO would damage
-  ansible.builtin.include_tasks: pools/refuse_damage.yml
-  when: not __minio_topology_live | bool
-
 - name: pools | move_rest | Move the remaining objects
   ansible.builtin.include_tasks: pools/move_objects.yml
   vars:

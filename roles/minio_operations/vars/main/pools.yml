@@ -8,23 +8,17 @@ __minio_topology_stopping: "{{ minio_topology_stop | bool or minio_topology_reco
 __minio_topology_room: >-
   {{ __minio_topology_cluster.info | oracle1.minio.pool_room(minio_topology_pool | int, minio_topology_fill_limit | float) }}
 
-# The operation that tasks/pools/refuse_damage.yml checks for data loss: `decommission` or
-# `rebalance`.
-__minio_topology_motion: decommission
 # The pools whose objects will move, and the pools of this node.
 __minio_topology_sources: ["{{ minio_server_pools[minio_topology_pool | int - 1] }}"]
 __minio_topology_shares: "{{ minio_server_pools | selectattr('hosts', 'contains', inventory_hostname) }}"
-# The content of the drives. It covers all pools, so that their copies of the cluster's settings can be compared.
+# The content of the drives, by node.
 __minio_topology_contents: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__minio_topology_content'))) }}"
 # This host's drives in a pool that is being removed. If the host leaves, these are all its drives.
 __minio_topology_dropped: >-
   {{ (__minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, 'remove')).dropped.get(inventory_hostname, [])
   if __minio_topology_cluster is defined else minio_server_drives | map(attribute='path') }}
-# IDs of the data integrity bugs that the inventory's MinIO release has fixed. Empty unless every node runs that release.
-__minio_topology_fixed: "{{ __minio_release_builds.entries | oracle1.minio.fixed_faults(__minio_release, ansible_play_hosts, hostvars) }}"
-# Whether MinIO moves objects safely while clients write.
-__minio_topology_live: "{{ ['DATA-43', 'DATA-85', 'DATA-86'] is subset(__minio_topology_fixed) }}"
-__minio_topology_moving: >-
-  {{ __minio_topology_contents
-  | oracle1.minio.pool_moving(__minio_topology_sources, __minio_topology_motion, minio_topology_set_aside | bool, __minio_topology_fixed) }}
+# The data integrity faults with which a decommission or rebalance loses data, and those that are open on a node.
+__minio_topology_move_faults: [DATA-7, DATA-8, DATA-15, DATA-38, DATA-43, DATA-85, DATA-86, DATA-92]
+__minio_topology_unfixed: >-
+  {{ __minio_topology_move_faults | reject('in', __minio_release_builds.entries | oracle1.minio.fixed_faults(ansible_play_hosts_all, hostvars)) }}
 __minio_topology_remains: "{{ __minio_topology_contents | oracle1.minio.pool_left(__minio_topology_sources) }}"
