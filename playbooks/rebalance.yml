@@ -1,7 +1,7 @@
 ---
 # Rebalance objects from full pools to emptier ones, for example after expand.yml. MinIO continues if this run is interrupted.
 #   ansible-playbook playbooks/rebalance.yml -i inventories/prod
-#     [-e minio_topology_set_aside=true] [-e minio_topology_stop=true]
+#     [-e minio_topology_stop=true]
 - name: Validate the variables and the hosts
   ansible.builtin.import_playbook: preflight.yml
   vars:

@@ -38,7 +38,7 @@ modules:
   - roles/minio_{backup/files,configure,lb/templates/nginx,report}/*
   - roles/minio_lb/{files/minio_lb_acme.py,files/rules.yml,templates/nginx.conf.j2}
   - roles/minio_grafana/files/*
-  - roles/minio_operations/tasks/{heal,heal_unpatched,pools/refuse_expiry,resync,rewind}.yml
+  - roles/minio_operations/tasks/{heal,heal_unpatched,resync,rewind}.yml
   - plugins/module_utils/_facts/{acme,drive_speed}.py
   - roles/minio_operations/{defaults/main/healing,defaults/main/rewind,vars/main/healing}.yml
   - playbooks/{configure,credentials,heal,report,resync,rewind,status}.yml

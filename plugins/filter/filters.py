@@ -68,7 +68,6 @@ FILTERS = {
     "peer_address": "plugin_utils._network.addresses.peer_address",
     "pool_change": "plugin_utils._topology.pools.change",
     "pool_left": "plugin_utils._topology.pool_content.left",
-    "pool_moving": "plugin_utils._topology.pool_content.moving",
     "pool_room": "plugin_utils._topology.capacity.pool_room",
     "preflight": "plugin_utils._preflight.hosts.check",
     "preflight_addresses": "plugin_utils._preflight.addresses.check_facts",

@@ -298,8 +298,7 @@ decommission minio_operations:
   - [minio_topology_fill_limit, 50, failure, "60 % full, more than 50 %", two_pools]
   - [minio_topology_stop, true, pool.action, cancel_decommission, two_pools]
   - [minio_topology_recommission, true, pool.action, recommission, two_pools]
-  - [minio_topology_writes_stopped, true, failure, not Nothing was changed, two_pools]
-  - [minio_topology_set_aside, true, failure, not would revert, two_pools writes_stopped older_copy]
+  - [minio_topology_writes_stopped, true, failure, not uploads are still open, two_pools open_upload]
 
 stop minio_operations:
   - [minio_stop_hours, 876600, uri.body, '"endsAt": "21']

@@ -87,11 +87,11 @@ two_pools:
     cluster_info:
       info: {pools: [{index: 0, name: a, state: serving, total: 100, free: 70}, {index: 1, name: b, state: serving, total: 100, free: 70}]}
     pool_content_info:
-      content: {drives: 1, uploads: 0, settings: {}, objects: &none {count: 0, names: []}, superseded: *none, stuck: *none, nested: *none, markers: *none}
-uneven: {results: {pool: {pool: {uneven: true}}}}
-older_copy: {results: {pool_content_info: {content: {superseded: {count: 1, names: [photos/a]}}}}}
+      content: {drives: 1, uploads: 0, settings: {}, objects: &none {count: 0, names: []}, nested: *none}
+one_upstream: {hosts: {minio2: {results: {server_info: {running_release: RELEASE.2026-02-12T20-18-48Z}}}}}
+one_unknown: {hosts: {minio2: {results: {server_info: {running_release: null}}}}}
+open_upload: {results: {pool_content_info: {content: {uploads: 1}}}}
 offsite: {vars: {minio_backup_offsite: {endpoint: "https://example.com", access_key: a, secret_key: b, bucket: far}}}
-writes_stopped: {vars: {minio_topology_writes_stopped: true}}
 new_drive:
   vars: {minio_topology_host: minio1, minio_topology_drive: /mnt/minio/drive1}
   results:

@@ -56,7 +56,10 @@ def cluster(situation: str, variables: Data) -> dry_run.Run:
         names = {"inventory_hostname": host, "inventory_hostname_short": host}
         hosts[host] = {**names, **sample["vars"], **own["vars"], **variables}
         usual = merge_hash(
-            {"host_facts": {"facts": facts(host, len(hosts[host]["minio_server_drives"]))}},
+            {
+                "host_facts": {"facts": facts(host, len(hosts[host]["minio_server_drives"]))},
+                "server_info": {"running_release": default_builds()["release"]},
+            },
             sample["results"],
         )
         results[host] = merge_hash(usual, own.get("results", {}))

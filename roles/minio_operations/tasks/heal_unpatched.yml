@@ -12,8 +12,6 @@
 - name: heal_unpatched | Find objects that an unpatched heal skips
   oracle1.minio.pool_content_info:
     drives: "{{ minio_server_drives | map(attribute='path') | list }}"
-    access_key: "{{ __minio_administrator.access_key | default(omit) }}"
-    secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_heal_content
   become: true
   # Do not fail if a drive is missing (it has no format.json). playbooks/verify.yml reports missing drives.

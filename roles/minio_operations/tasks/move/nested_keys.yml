@@ -8,7 +8,6 @@
 - name: move | nested_keys | Scan the old drives
   oracle1.minio.pool_content_info:
     drives: "{{ __minio_move_scanned }}"
-    access_key: "{{ __minio_move_old_api.access_key }}"
   delegate_to: "{{ __minio_move_host }}"
   register: __minio_move_content
   vars:

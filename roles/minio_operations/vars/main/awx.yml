@@ -98,12 +98,10 @@ __minio_awx_templates:
     about: Move all objects out of a pool.
     survey:
       - {variable: minio_topology_pool, question: "Which pool, counted from 1?"}
-      - {variable: minio_topology_writes_stopped, question: "Have all clients stopped writing? (The default build does not need that.)", choices: *switch}
+      - {variable: minio_topology_writes_stopped, question: "Give up the multipart uploads that are still open in the pool?", choices: *switch}
   - name: Rebalance
     playbook: rebalance
     about: Rebalance objects across the pools.
-    survey:
-      - {variable: minio_topology_writes_stopped, question: "Have all clients stopped writing? (The default build does not need that.)", choices: *switch}
 
 # Job templates that change the cluster. They share an instance group that runs one job at a time.
 __minio_awx_serialized:
