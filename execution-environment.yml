@@ -17,7 +17,6 @@ dependencies:
   galaxy:
     collections:
       - {name: ansible.posix, version: "2.1.0"}
-      - {name: awx.awx, version: "24.6.1"}
       - {name: community.crypto, version: "3.0.5"}
       - {name: community.general, version: "11.4.2"}
       - {name: grafana.grafana, version: "6.0.6"}

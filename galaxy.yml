@@ -11,7 +11,6 @@ license:
 tags: [minio, s3, object_storage, storage, cluster, monitoring]
 dependencies:
   ansible.posix: ">=1.5.4"
-  awx.awx: ">=24.0.0"
   community.crypto: ">=2.20.0"
   community.general: ">=9.0.0"
   grafana.grafana: ">=6.0.0"

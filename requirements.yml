@@ -3,8 +3,6 @@
 collections:
   - name: ansible.posix
     version: ">=1.5.4"
-  - name: awx.awx
-    version: ">=24.0.0"
   - name: community.crypto
     version: ">=2.20.0"
   - name: community.general

@@ -154,6 +154,9 @@ def needs_a_declared_collection(task: Task, declared: Collection[str]) -> list[s
     module = module_of(task.data) or ""
     collection = module.rpartition(".")[0]
     known = {COLLECTION, "ansible.builtin", "ansible.legacy", "", *declared}
+    if task.path.startswith("roles/minio_operations/tasks/awx/"):
+        # Only awx.yml includes these tasks, after it has checked for the collection.
+        known.add("awx.awx")
     return (
         [] if collection in known else [f"{collection} is not among the dependencies in galaxy.yml"]
     )

@@ -1,4 +1,12 @@
 ---
+- name: awx | Require the collection awx.awx
+  ansible.builtin.assert:
+    that: lookup('community.general.collection_version', 'awx.awx') is not none
+    quiet: true
+    fail_msg: >-
+      Nothing was created. This playbook needs the collection awx.awx. Install it:
+      ansible-galaxy collection install 'awx.awx:>=24.0.0' -p ~/.ansible/collections
+
 - name: awx | Require minio_awx_project_url
   ansible.builtin.assert:
     that: minio_awx_project_url | length > 0
@@ -54,17 +62,18 @@
   changed_when: true
   when: __minio_awx_first_check
 
+# Imports would need awx.awx before the first task runs.
 - name: awx | Set up AWX
   when: not __minio_awx_first_check
   block:
     - name: awx | Create the project and the inventory
-      ansible.builtin.import_tasks: awx/project.yml
+      ansible.builtin.include_tasks: awx/project.yml
 
     - name: awx | Create the credentials
-      ansible.builtin.import_tasks: awx/credentials.yml
+      ansible.builtin.include_tasks: awx/credentials.yml
 
     - name: awx | Create the job templates
-      ansible.builtin.import_tasks: awx/jobs.yml
+      ansible.builtin.include_tasks: awx/jobs.yml
 
     - name: awx | Create the workflow
-      ansible.builtin.import_tasks: awx/workflow.yml
+      ansible.builtin.include_tasks: awx/workflow.yml
