@@ -16,6 +16,8 @@ description:
     value that most nodes report. This makes MinIO save all settings of the bucket to all drives.
   - It does the same if a node has started with default settings, because it reached too few drives.
   - All drives must be online. Runs on one node, as root.
+requirements:
+  - cryptography
 author: The oracle1.minio maintainers (@oracle1)
 options:
   endpoints:

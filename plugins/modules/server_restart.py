@@ -18,6 +18,8 @@ description:
   - If the node does not come up, the task fails with the reason and the unit's last log lines, with
     secrets redacted.
   - Runs on the node, as root.
+requirements:
+  - cryptography
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:

@@ -144,7 +144,7 @@ def test_modules_that_run_on_managed_hosts_import_only_the_standard_library(name
         foreign = {
             found.split(".")[0] for found in rules.foreign_imports(rules.imports(source, path))
         }
-        # tests/unit/server/test_readiness.py shows that this file also works without the library.
+        # The role minio_server installs this one library.
         assert foreign == ({"cryptography"} if path.endswith("/inspection.py") else set()), path
 
 

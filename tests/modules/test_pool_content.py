@@ -31,7 +31,7 @@ def fixture_server(tmp_path: Path) -> Iterator[Server]:
 
 def left(server: Server) -> bool:
     drives = [str(server.directory / f"d{number}") for number in range(1, 5)]
-    found = execute("pool_content_info", {"drives": drives})["content"]
+    found = execute("pool_content_info", {"drives": drives}, check=False)["content"]
     return pool_content.left({"d": found}, ["d"])["left"]
 
 

@@ -15,15 +15,14 @@ TLS protects the transfer.
 
 from __future__ import annotations
 
-import functools
 import io
+import sys
 import zipfile
-from typing import Any
+from types import ModuleType
 
 FILE = ".minio.sys/format.json"
 PATH = "/minio/admin/v3/inspect-data"
 _PIECE, _TAG, _HEAD = 16384, 16, 33
-_NO_AES = "cannot decrypt the inspect-data response: install python3-cryptography on this host"
 
 
 def drives(answer: bytes) -> set[str]:
@@ -66,41 +65,20 @@ def _decrypt(key: bytes, data: bytes) -> bytes:
 
 
 def _aes_ctr(key: bytes, counter: bytes, data: bytes) -> bytes:
+    aes = library()
+    return aes.Cipher(aes.algorithms.AES(key), aes.modes.CTR(counter)).decryptor().update(data)
+
+
+def library() -> ModuleType:
+    """Return the ciphers of `cryptography`. Raises ValueError if this Python lacks them."""
     try:
         # Imported late: most modules that include this file never decrypt.
-        from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
-    except ImportError:
-        return _aes_ctr_of_openssl(key, counter, data)
-    return Cipher(algorithms.AES(key), modes.CTR(counter)).decryptor().update(data)
-
-
-def _aes_ctr_of_openssl(key: bytes, counter: bytes, data: bytes) -> bytes:
-    """Decrypt on a host without `cryptography`, which the roles install only for the private CA."""
-    import ctypes
-
-    openssl = _libcrypto()
-    clear, size = ctypes.create_string_buffer(len(data)), ctypes.c_int()
-    cipher = ctypes.c_void_p(openssl.EVP_aes_256_ctr())
-    context = ctypes.c_void_p(openssl.EVP_CIPHER_CTX_new())
-    done = (
-        context
-        and openssl.EVP_DecryptInit_ex(context, cipher, None, key, counter)
-        and openssl.EVP_DecryptUpdate(context, clear, ctypes.byref(size), data, len(data))
-    )
-    openssl.EVP_CIPHER_CTX_free(context)
-    if not done:
-        raise ValueError(_NO_AES)
-    return clear.raw
-
-
-@functools.cache
-def _libcrypto() -> Any:
-    """Load OpenSSL's library. Every host has it, because sshd and Python's ssl module need it."""
-    import ctypes.util
-
-    try:
-        openssl = ctypes.CDLL(ctypes.util.find_library("crypto"))
-        openssl.EVP_aes_256_ctr.restype = openssl.EVP_CIPHER_CTX_new.restype = ctypes.c_void_p
-    except (OSError, AttributeError):
-        raise ValueError(_NO_AES) from None
-    return openssl
+        from cryptography.hazmat.primitives import ciphers
+    except ImportError as error:
+        raise ValueError(
+            f"{sys.executable} on this node cannot import cryptography ({error}). Install the "
+            "package python3-cryptography. If ansible_python_interpreter is not the distribution's "
+            f"Python, set it to /usr/bin/python3, or run `{sys.executable} -m pip install "
+            "cryptography`"
+        ) from None
+    return ciphers

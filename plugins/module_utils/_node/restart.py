@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Restart one node: smoke test, quorum check, restart, heal.
 
-This is the entry point of the server_restart module. Standard library only.
+This is the entry point of the server_restart module.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from . import control, process, readiness, redundancy
+from . import control, inspection, process, readiness, redundancy
 from .control import NotServing, Order, is_whole
 
 
@@ -35,6 +35,9 @@ def reach(
     `params` are the options of the server_restart module.
     """
     state, settle, log_lines = params["state"], params["settle"], params["log_lines"]
+    if state in ("spared", "restarted"):
+        # The wait after a restart needs the library, so fail while the node still serves.
+        inspection.library()
     if state == "spared":
         try:
             waits = params["heal_timeout"] and unit.running and not order.pools_differ

@@ -7,6 +7,7 @@ import json
 import os
 import sys
 import zipfile
+from unittest import mock
 
 import pytest
 from Crypto.Cipher import AES
@@ -37,21 +38,31 @@ def answer(drives: list[str], other: bytes = b"x") -> bytes:
     return b"\1" + key + sealed
 
 
-@pytest.fixture(params=["with cryptography", "without cryptography"])
-def library(request, monkeypatch):
-    if request.param == "with cryptography":
-        monkeypatch.delattr(inspection, "_aes_ctr_of_openssl")
-    else:
-        monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives.ciphers", None)
+@pytest.fixture
+def no_cryptography(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives", None)
 
 
-@pytest.mark.usefixtures("library")
+@pytest.mark.usefixtures("no_cryptography")
+def test_drives_do_not_count_as_connected_without_cryptography() -> None:
+    with pytest.raises(ValueError, match="Install the package python3-cryptography"):
+        inspection.drives(answer(["minio1:9000/mnt/drive1"]))
+
+
+@pytest.mark.usefixtures("no_cryptography")
+@pytest.mark.parametrize(("state", "action"), [("spared", None), ("restarted", "restarted")])
+def test_node_is_not_restarted_without_cryptography(state: str, action: str | None) -> None:
+    order, unit = mock.Mock(), mock.Mock()
+    with pytest.raises(ValueError, match=r"python3-cryptography.*ansible_python_interpreter"):
+        restart.reach(order, action, unit, {"state": state, "settle": 17, "log_lines": 0})
+    assert order.mock_calls == unit.mock_calls == []
+
+
 def test_files_of_a_large_inspect_data_response_are_decrypted():
     content = os.urandom(2**20)
     assert inspection.files(answer([], content))["cluster.info"] == content
 
 
-@pytest.mark.usefixtures("library")
 @pytest.mark.parametrize("count", [1, 3, 60])
 @pytest.mark.parametrize("size", [1, 16384, 40_000])
 def test_drive_list_is_parsed_from_minio_inspect_data_responses_of_any_size(count, size):
@@ -75,7 +86,6 @@ def test_drive_names_from_the_server_info_and_inspect_data_apis_match(monkeypatc
     assert node.present("root", "")[0] == node.used("root", "")[0] == {drive}
 
 
-@pytest.mark.usefixtures("library")
 @pytest.mark.parametrize(
     "wrong",
     [
