@@ -1,4 +1,10 @@
 ---
+- name: heal_unpatched | Install the Python library that the repair needs
+  oracle1.minio.host:
+    packages: [python3-cryptography]
+  become: true
+  when: inventory_hostname == __minio_heal_unpatched[0]
+
 - name: heal_unpatched | Repair outdated bucket settings
   oracle1.minio.heal_bucket_settings:
     endpoints: "{{ __minio_nodes | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"

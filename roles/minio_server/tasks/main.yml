@@ -1,4 +1,7 @@
 ---
+- name: Install the Python library for restarts and the healer
+  ansible.builtin.import_tasks: library.yml
+
 - name: Prepare the host
   vars:
     # Reuse the facts that this run has already gathered, if they include the drives.

@@ -1,4 +1,10 @@
 ---
+- name: node | Install the Python library for restarts, once in a run
+  ansible.builtin.include_tasks: library.yml
+  when:
+    - __minio_server_library is not defined
+    - inventory_hostname in __minio_nodes
+
 - name: node | {{ __minio_server_verbs[__minio_server_action] }}
   oracle1.minio.server_restart:
     state: "{{ __minio_server_action }}"

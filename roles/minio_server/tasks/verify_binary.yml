@@ -1,4 +1,7 @@
 ---
+- name: verify_binary | Install the Python library for restarts
+  ansible.builtin.import_tasks: library.yml
+
 - name: verify_binary | Copy the release to the node
   ansible.builtin.import_tasks: stage.yml
 
