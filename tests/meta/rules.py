@@ -396,15 +396,6 @@ def imports(source: str, path: str = "") -> set[str]:
     return found
 
 
-def order_dependent_imports(source: str) -> list[str]:
-    """Find what makes an import depend on the files that were imported before."""
-    patterns = {
-        r"\bsys\.path(\.(insert|append|extend)\(|(\[.*?\])? \+?= )|syspath_prepend\(": "edits sys.path: import the helper as a package, or run the file with python -m",
-        r"^\s*(from|import) conftest\b": "imports from conftest: move the helper to a module of its own",
-    }
-    return [fault for pattern, fault in patterns.items() if re.search(pattern, source, re.M)]
-
-
 def foreign_imports(names: Iterable[str]) -> set[str]:
     """The imports that are not from the standard library, ansible.module_utils or this collection's module_utils."""
     return {

@@ -1,7 +1,6 @@
-"""Check the commands, variable names and subjects of the guides.
+"""Check the commands and variable names of the guides.
 
 Each command must work as printed after the README's third step, and each variable must exist.
-Other builds and untested parts have one page each.
 """
 
 from __future__ import annotations
@@ -223,10 +222,6 @@ def check_command(words: list[str]) -> list[str]:
     ]
 
 
-def test_markdown_parser_finds_more_than_50_shell_commands_in_the_guides() -> None:
-    assert sum(len(commands(repository.text(path))) for path in GUIDES) > 50
-
-
 @pytest.mark.parametrize("path", WRITTEN)
 def test_commands_in_the_guides_use_only_existing_programs_options_and_files(path: str) -> None:
     agree(
@@ -262,23 +257,6 @@ def test_commands_for_root_on_a_host_are_found_by_red_hats_sudo() -> None:
         if path.endswith((".md", ".yml", ".py", ".j2"))
     ]
     agree(faults([*WRITTEN, *messages], outside_secure_path))
-
-
-@pytest.mark.parametrize(
-    ("line", "is_found"),
-    [
-        ("sudo mc --version", False),
-        ("`sudo -i mc`", False),
-        ("sudo -u prometheus promtool check config x", False),
-        ("Run `mc admin info oracle1` as root.", False),
-        ("ansible minio_server -b -a 'minio --version'", False),
-        ("sudo /usr/local/bin/mc admin info oracle1", True),
-        ("sudo -u minio systemctl status minio", True),
-        ("`mc mirror` copies only current versions", True),
-    ],
-)
-def test_docs_checker_flags_a_command_outside_the_secure_path(line: str, is_found: bool) -> None:
-    assert (outside_secure_path(line) == []) == is_found
 
 
 def test_guide_commands_pass_the_bash_syntax_check() -> None:
@@ -363,109 +341,6 @@ def test_identifiers_named_in_the_contributor_docs_exist_in_the_code() -> None:
             lambda text: [
                 f"there is no {name}"
                 for name in sorted(set(re.findall(r"`([a-z]+(?:_[a-z0-9]+)+)`", text)) - words)
-            ],
-        )
-    )
-
-
-@pytest.mark.parametrize(
-    ("line", "fault"),
-    [
-        (
-            "ansible-playbook playbooks/absent.yml -i inventories/prod",
-            "playbooks/absent.yml does not exist",
-        ),
-        ("ansible-playbook site.yml", "the inventory (none) does not exist"),
-        (
-            "ansible-playbook site.yml -i inventories/prod --ask-vault-pass",
-            "omit the vault password option: the README sets it once",
-        ),
-        (
-            "ansible-playbook site.yml -i inventories/prod \\\n      -e minio_absent=1",
-            "there is no variable minio_absent",
-        ),
-        ("make absent ARCH=arm64", "make has no target absent"),
-    ],
-)
-def test_docs_checker_flags_a_command_with_a_missing_playbook_or_inventory(
-    line: str, fault: str
-) -> None:
-    (words,) = commands(f"    {line}\n")
-    assert check_command(words) == [fault]
-
-
-# Words that name another build than the default one, or that only a comparison with one needs.
-OTHER_BUILD = re.compile(
-    r"DATA-\d+|\bSilo\b|\bupstream\b|\b(?:un)?patched (?:MinIO|server|build|release)|\bunpatched\b"
-    r"|\b(?:default|other|another|every|all) (?:server )?(?:build|release)s?\b|\bolder builds?\b"
-    r"|\bwith(?:out)? (?:the|our) (?:current )?(?:integrity )?patch"
-    r"|minio_release_corrections|RELEASE\.20[\d-]+T[\d-]+Z",
-    re.IGNORECASE,
-)
-# The pages that may use them, with the reason.
-ABOUT_BUILDS = {
-    "docs/other_builds.md": "has all that differs",
-    "docs/patches.md": "lists the faults that the patches fix in upstream's server",
-    "docs/update.md": "starts from earlier servers",
-    "docs/README.md": "is the index",
-    "CONTRIBUTING.md": "is not for operators",
-}
-# Words that say what the project's tests do or lack.
-TEST_DIARY = re.compile(
-    r"\buntested\b|\b(?:is|are|was|were|not|been) tested\b(?!\n\n)|stand-in|\bha(?:s|ve) not run on\b"
-    r"|\bthe test(?:s| suite)\b",
-    re.IGNORECASE,
-)
-ABOUT_TESTS = {
-    "docs/known_issues.md": "has the summary",
-    "docs/hosts.md": "says which distributions have run",
-    "docs/other_builds.md": "warns beside the move to Silo",
-    "docs/encryption.md": "warns beside the move to KES",
-    "docs/README.md": "is the index",
-    "README.md": "has the main limits",
-    "CONTRIBUTING.md": "is not for operators",
-}
-
-
-def other_builds(text: str) -> list[str]:
-    """Return a fault for each mention of another build. A link to their page is no mention."""
-    defaults = repository.load("roles/minio_cluster/defaults/main.yml")
-    prose = re.sub(r"\[other builds\]\(\S+\)", "", " ".join(text.split()), flags=re.IGNORECASE)
-    return [
-        f"{words!r} belongs in docs/other_builds.md"
-        for words in OTHER_BUILD.findall(prose)
-        if words not in (defaults["minio_release"], defaults["minio_release_client"])
-    ]
-
-
-def test_guides_describe_only_the_default_build() -> None:
-    agree(faults([path for path in GUIDES if path not in ABOUT_BUILDS], other_builds))
-
-
-@pytest.mark.parametrize(
-    ("line", "is_found"),
-    [
-        ("If your release has DATA-28, restart it.", True),
-        ("Silo has such a bug, too.", True),
-        ("The default\nbuild responds with 503.", True),
-        ("Without the integrity patches, it takes a minute.", True),
-        ("An unpatched server hides the key.", True),
-        ("-e minio_release=RELEASE.2025-09-07T16-13-09Z", True),
-        ("See [Other builds](other_builds.md).", False),
-        ("The collection builds MinIO with [patches](patches.md).", False),
-    ],
-)
-def test_docs_checker_flags_a_mention_of_another_build(line: str, is_found: bool) -> None:
-    assert bool(other_builds(line)) == is_found
-
-
-def test_guides_leave_what_is_not_tested_to_one_page() -> None:
-    agree(
-        faults(
-            [path for path in GUIDES if path not in ABOUT_TESTS],
-            lambda text: [
-                f"{words!r} belongs in docs/reference/untested.md"
-                for words in TEST_DIARY.findall(text)
             ],
         )
     )

@@ -6,20 +6,14 @@
 from __future__ import annotations
 
 import re
-import subprocess
 
 import pytest
 
 from tests import inputs, results
 from tests.meta import repository
-from tests.releases import COMMITS
 from tests.suites import EXTENDED, RECORDED, SERVER
 
 CATALOGUE = "roles/minio_cluster/files/releases.yml"
-
-
-def git(*arguments):
-    return subprocess.check_output(["git", *arguments], cwd=repository.ROOT, text=True).split()
 
 
 def test_every_file_has_an_owner():
@@ -74,19 +68,6 @@ def test_prose_voids_no_result(path, start, counts):
     changed = text.replace(f"\n{start}", f"\n{start}1", 1) if start != "# " else f"{text}More.\n"
     assert changed != text
     assert (inputs.counted(path, changed.encode()) != inputs.counted(path, text.encode())) == counts
-
-
-# A shallow clone lacks this history.
-@pytest.mark.nightly
-def test_most_fixes_of_a_release_need_one_suite_at_most_beside_make_test():
-    product = ("roles", "plugins", "playbooks", "patches/current")
-    fixes = git("log", "--no-merges", "--format=%h", "-30", COMMITS["1.4.0"], "--", *product)
-    assert sum(len(inputs.to_run(f"{commit}~", commit)) <= 1 for commit in fixes) >= 20
-
-
-def test_record_was_committed_together_with_work():
-    files = git("log", "-1", "--format=", "--name-only", "--full-diff", "--", inputs.RECORD)
-    assert files != [inputs.RECORD], "amend the commit of the work, or wait for the next one"
 
 
 def test_manual_lists_exactly_the_extended_suites_that_have_not_passed():

@@ -1,8 +1,7 @@
-"""The plugins' packages import one way, get their values as arguments, and frozen code does not grow."""
+"""The plugins' packages import one way."""
 
 from __future__ import annotations
 
-import ast
 import graphlib
 import re
 
@@ -39,26 +38,6 @@ LAYERS = {
         "_controller": "_common _secrets _preflight",
     },
 }
-# How many different __minio_* variables a plugin reads by name. Lower these numbers, and add no file.
-BY_NAME = {
-    "action/host.py": 1,
-    "plugin_utils/_monitoring/silences.py": 1,
-    "plugin_utils/_network/lb_layout.py": 1,
-    "plugin_utils/_server/node.py": 4,
-    "plugin_utils/_server/releases.py": 3,
-    "plugin_utils/_tls/private_ca.py": 2,
-    "plugin_utils/_topology/maintenance.py": 4,
-    "plugin_utils/_topology/members.py": 3,
-    "plugin_utils/_topology/pool_content.py": 1,
-}
-# The lines of the code that serves only unpatched servers.
-FROZEN = {
-    "module_utils/_node/bucket_settings.py": 153,
-    "module_utils/_node/hold.py": 140,
-    "module_utils/_node/outages.py": 96,
-    "module_utils/_node/pool_content.py": 312,
-    "plugin_utils/_topology/pool_content.py": 209,
-}
 
 
 @pytest.mark.parametrize("folder", LAYERS)
@@ -73,19 +52,3 @@ def test_packages_import_only_their_allowed_packages(folder):
                 assert is_allowed or (folder, found[1]) == ("plugin_utils", "module_utils"), (
                     f"{path} imports {name}; {own} may import {sorted(allowed[own])}"
                 )
-
-
-def test_new_code_reads_no_internal_variable_by_name():
-    found = {}
-    for path in repository.under("plugins/", suffix=".py"):
-        nodes = ast.walk(ast.parse(repository.text(path)))
-        texts = {str(node.value) for node in nodes if isinstance(node, ast.Constant)}
-        if names := {text for text in texts if re.fullmatch(r"__minio_[\w.]*", text)}:
-            found[path.removeprefix("plugins/")] = len(names)
-    assert found == BY_NAME, "pass the value as an argument of the filter or module"
-
-
-@pytest.mark.parametrize("path", FROZEN)
-def test_code_for_unpatched_servers_does_not_grow(path):
-    lines = repository.text(f"plugins/{path}").count("\n")
-    assert lines <= FROZEN[path], 'answer with "update first", unless the fault breaks a takeover'

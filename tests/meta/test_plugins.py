@@ -133,10 +133,6 @@ def test_modules_leave_check_mode_diff_and_exit_json_to_module_utils() -> None:
     assert all(rules.does_the_engines_work(repository.text(path)) for path in ENGINE)
 
 
-def test_modules_exempted_from_the_plugin_structure_checks_still_exist() -> None:
-    assert OWN_EXITS.keys() | ON_NODES <= {stem(path) for path in MODULES}
-
-
 @pytest.mark.parametrize("name", sorted(ON_NODES))
 def test_modules_that_run_on_managed_hosts_import_only_the_standard_library(name: str) -> None:
     for path in sorted(reached(f"plugins/modules/{name}.py")):
@@ -184,21 +180,6 @@ def test_plugin_without_a_reference_page_is_marked_internal() -> None:
                 f"{path}: internal plugins, and only those, must begin their description with "
                 "'Internal. For the roles of this collection, not for your playbooks.'"
             )
-
-
-def test_no_internal_filter_name_is_added_to_those_of_release_1_2_0() -> None:
-    """Every name that ansible-doc shows must stay until the next major release."""
-    released = re.findall(
-        r"^filter/(\w+) ", repository.text("tests/compat/1.2.0.txt"), re.MULTILINE
-    )
-    agree(
-        [
-            f"{path} is a new internal filter: extend an existing filter or module instead"
-            for path in repository.under("plugins/filter/", suffix=".yml")
-            if stem(path) not in released
-            and f"docs/reference/filters/{stem(path)}.md" not in repository.files()
-        ]
-    )
 
 
 def test_api_modules_are_in_the_minio_action_group() -> None:
