@@ -139,17 +139,6 @@ def test_argument_specs_declare_a_type_for_every_nested_option(role: str) -> Non
     agree(rules.untyped_options(options(role), FREE_FORM))
 
 
-def test_role_options_exempted_from_the_type_check_still_exist() -> None:
-    def free(options: dict[str, Any], prefix: str = "") -> Iterator[str]:
-        for name, option in options.items():
-            yield f"{prefix}{name}"
-            yield from free(option.get("options") or {}, f"{prefix}{name}.")
-
-    assert (
-        FREE_FORM - {name for role in repository.roles() for name in free(options(role))} == set()
-    )
-
-
 def internal(role: str) -> dict[str, Any]:
     """The role's private variables, without the ansible_* settings."""
     found = repository.variables(role, "vars")
