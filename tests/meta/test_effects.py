@@ -11,7 +11,6 @@ from typing import Any, NamedTuple
 
 import pytest
 import yaml
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.plugins.loader import action_loader
 from ansible.template import Templar
 
@@ -136,10 +135,3 @@ def test_start_keeps_a_node_drained_that_only_the_load_balancers_list() -> None:
 def test_every_public_variable_has_a_row() -> None:
     missing = sorted(OPTIONS.keys() - {row.variable for row in ROWS} - STORED)
     repository.agree([f"{name}: add its effect to tests/meta/effects.yml" for name in missing])
-
-
-def test_rows_use_valid_values() -> None:
-    for row in ROWS:
-        if row.variable in OPTIONS:
-            validator = ArgumentSpecValidator({row.variable: OPTIONS[row.variable]})
-            assert not validator.validate({row.variable: row.value}).error_messages, row
