@@ -105,8 +105,8 @@ def _shortened(text: str) -> set[str]:
 
 def _likeness(name: str, ours: str) -> float:
     """From 0 to 1. The common prefix does not count."""
-    tails = ("_".join(_words(one)).removeprefix(PREFIX) for one in (name, ours))
-    return SequenceMatcher(None, *tails).ratio()
+    given, meant = ("_".join(_words(one)).removeprefix(PREFIX) for one in (name, ours))
+    return SequenceMatcher(None, given, meant).ratio()
 
 
 def _is_near(name: str, ours: str) -> bool:
