@@ -111,5 +111,5 @@ def _with_secret(
     if entry.get("secret_key") or entry.get("state") == "absent":
         return dict(entry)
     renewed = update or secrets.generation(name) > 1
-    changed = {"update_secret": "when_different"} if renewed else {}
-    return {**changed, **entry, "secret_key": secrets.get(name)}
+    kept = {} if renewed else {"update_secret": "on_create"}
+    return {**kept, **entry, "secret_key": secrets.get(name)}

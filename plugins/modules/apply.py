@@ -62,7 +62,7 @@ options:
         C(admin:ExportBucketMetadata) and C(admin:ExportIAM). V(single) reads each object in the
         manifest separately. V(auto) picks the cheaper method.
       - If the bulk export fails or is not permitted, each object is read separately and
-        RV(observation) gives the reason. Secret keys in the export are discarded during parsing.
+        RV(observation) gives the reason. Secret keys in the export are only compared.
     type: str
     choices: [auto, bulk, single]
     default: auto

@@ -343,17 +343,20 @@ options:
             type: str
           secret_key:
             description:
-              - Secret key for the remote server. It is never shown or compared.
+              - Secret key for the remote server. It is never shown.
               - It is sent for a new target, when the access key changes, and as set by
                 O(replication[].target.update_secret).
             type: str
           update_secret:
             description:
-              - When to send the secret key for an existing target. The key cannot be compared, so
-                V(always) sends it and reports a change on every run.
+              - When to send the secret key for an existing target. V(when_different) sends a
+                changed key. V(on_create) keeps the existing key. V(always) sends it and reports a
+                change on every run.
+              - Comparing the key requires the permission C(admin:ExportBucketMetadata). Without it,
+                every run sends the key.
             type: str
-            choices: [on_create, always]
-            default: on_create
+            choices: [on_create, when_different, always]
+            default: when_different
           region:
             description: Region of the remote bucket. Changing it replaces the target.
             type: str

@@ -50,17 +50,14 @@ options:
   secrets:
     description:
       - Secret values by key. They are never logged or returned. A null value removes the key.
-      - The server hides most secrets, so an existing secret is sent again only with
-        O(update_secret=always). A missing secret is always sent. Values that the server does
-        return, such as a C(dsn_string) with a password, are compared.
     type: dict
   update_secret:
     description:
-      - When to send O(secrets). They cannot be compared, so V(always) sends them and reports a
-        change on every run.
+      - When to send O(secrets). V(when_different) sends a changed secret. V(on_create) keeps an
+        existing one. V(always) sends it and reports a change on every run.
     type: str
-    choices: [on_create, always]
-    default: on_create
+    choices: [on_create, when_different, always]
+    default: when_different
 attributes:
   check_mode:
     support: full

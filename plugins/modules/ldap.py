@@ -54,11 +54,11 @@ options:
     type: str
   update_secret:
     description:
-      - When to send the password. It cannot be compared, so V(always) sends it and reports a change
-        on every run.
+      - When to send the password. V(when_different) sends a changed secret. V(on_create) keeps an
+        existing one. V(always) sends it and reports a change on every run.
     type: str
-    choices: [on_create, always]
-    default: on_create
+    choices: [on_create, when_different, always]
+    default: when_different
   user_dn_search_base_dn:
     description: Base DNs for the user search. They must not be nested. Required when enabled.
     type: list

@@ -47,11 +47,11 @@ options:
     type: str
   update_secret:
     description:
-      - When to send the secret. It cannot be compared, so V(always) sends it and reports a change
-        on every run.
+      - When to send the secret. V(when_different) sends a changed secret. V(on_create) keeps an
+        existing one. V(always) sends it and reports a change on every run.
     type: str
-    choices: [on_create, always]
-    default: on_create
+    choices: [on_create, when_different, always]
+    default: when_different
   display_name:
     description: Name shown on the login page.
     type: str

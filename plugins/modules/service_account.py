@@ -29,12 +29,14 @@ options:
     type: str
   update_secret:
     description:
-      - When to send the secret key, which the server never returns. V(when_different) tries to log
-        in with the key and sends it if the login fails. This test does not work for a disabled
-        account. V(always) sends the key and reports a change on every run.
+      - When to send the secret key. V(when_different) sends it if the account has another one.
+        V(on_create) never changes an existing account's key. V(always) sends the key and reports a
+        change on every run.
+      - Comparing the key of a disabled account requires the permission C(admin:ExportIAM). Without
+        it, the key is sent on every run.
     type: str
     choices: [on_create, when_different, always]
-    default: on_create
+    default: when_different
   user:
     description:
       - The parent user. Defaults to the caller. Can only be set at creation.

@@ -52,7 +52,7 @@ options:
     type: str
   tier_access_key:
     description: Access key, for V(minio) and V(s3). It changes only together with
-      O(tier_secret_key) and O(update_secret=always).
+      O(tier_secret_key).
     type: str
   account_name:
     description: Name of the storage account, for V(azure).
@@ -72,11 +72,17 @@ options:
     aliases: [account_key, client_secret, credentials]
   update_secret:
     description:
-      - When to send the secret. It cannot be compared, so V(always) sends it and reports a change
-        on every run.
+      - When to send the secret. V(when_different) sends a changed secret. V(on_create) keeps an
+        existing one. V(always) sends it and reports a change on every run.
+      - The server does not reveal a tier's secret. So the module stores a fingerprint in a policy
+        C(oracle1-state-tier-*), and sends the secret if that is missing or differs, or if the
+        calling account has another secret key than last time. It does not notice a change by other
+        tools.
+      - The fingerprint requires the permissions C(admin:ServerInfo), C(admin:ListUserPolicies),
+        C(admin:CreatePolicy) and C(admin:DeletePolicy). Without them, every run sends the secret.
     type: str
-    choices: [on_create, always]
-    default: on_create
+    choices: [on_create, when_different, always]
+    default: when_different
   force:
     description:
       - On creation, whether to accept a remote bucket and prefix that already contain data.
@@ -109,12 +115,11 @@ EXAMPLES = r"""
     tier_access_key: "{{ cold_access_key }}"
     tier_secret_key: "{{ cold_secret_key }}"
 
-- name: Rotate the tier's credentials
+- name: Set the tier's credentials, if they have changed
   oracle1.minio.tier:
     name: ARCHIVE
     tier_access_key: "{{ cold_access_key }}"
     tier_secret_key: "{{ cold_secret_key }}"
-    update_secret: always
 
 - name: Remove the tier
   oracle1.minio.tier:

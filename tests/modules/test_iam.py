@@ -301,13 +301,14 @@ def test_user_module_creates_and_removes_a_user(converge, server, number):
     assert converge("user", {"name": name, "state": "absent"})["changed"] is True
 
 
-def test_existing_users_secret_key_is_overwritten_only_on_request(run, server):
+def test_existing_users_secret_key_is_replaced_unless_it_is_only_for_creation(run, server):
     name = server.new("user")
     run("user", {"name": name, "user_secret_key": SECRET, "policies": ["readwrite"]})
     assert server.signs(name, SECRET)
-    assert run("user", {"name": name, "user_secret_key": "another-secret"})["changed"] is False
+    another = {"name": name, "user_secret_key": "another-secret"}
+    assert run("user", {**another, "update_secret": "on_create"})["changed"] is False
     assert server.signs(name, SECRET)
-    run("user", {"name": name, "user_secret_key": "another-secret", "update_secret": "always"})
+    run("user", another)
     assert server.signs(name, "another-secret") and not server.signs(name, SECRET)
     info = server.mc("admin", "user", "info", "s3", name)
     assert info["policyName"] == "readwrite" and info["userStatus"] == "enabled"
@@ -386,7 +387,9 @@ def test_service_account_keeps_its_inline_policy_when_other_options_change(run, 
     assert server.mc("admin", "accesskey", "info", "s3", "narrow")["impliedPolicy"] is True
 
 
-def test_existing_service_accounts_secret_key_is_overwritten_only_on_request(run, server, parent):
+def test_existing_service_accounts_secret_key_is_replaced_unless_it_is_only_for_creation(
+    run, server, parent
+):
     key = {
         "account_access_key": "rotated",
         "account_secret_key": SECRET,
@@ -394,14 +397,10 @@ def test_existing_service_accounts_secret_key_is_overwritten_only_on_request(run
         "policy": READ,
     }
     run("service_account", key)
-    assert (
-        run("service_account", {**key, "account_secret_key": "another-secret"})["changed"] is False
-    )
+    another = {**key, "account_secret_key": "another-secret"}
+    assert run("service_account", {**another, "update_secret": "on_create"})["changed"] is False
     assert server.signs("rotated", SECRET)
-    run(
-        "service_account",
-        {**key, "account_secret_key": "another-secret", "update_secret": "always"},
-    )
+    run("service_account", another)
     assert server.signs("rotated", "another-secret") and not server.signs("rotated", SECRET)
     run("service_account", {"account_access_key": "rotated", "status": "disabled"})
     assert not server.signs("rotated", "another-secret")

@@ -157,13 +157,13 @@ def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restart
         assert (result["changed"], result["restart_needed"]) == (False, False)
 
 
-def test_stored_ldap_bind_password_is_overwritten_only_on_request(run, server, directory):
+def test_changed_ldap_bind_password_is_sent(run, server, directory):
     """To see whether the module sent the password, the test uses a wrong one: the LDAP server then rejects it."""
     run("ldap", {"state": "absent"})
     run("ldap", directory.settings)
     wrong = {**directory.settings, "lookup_bind_password": "another-secret"}
-    assert run("ldap", wrong)["changed"] is False
-    result = run("ldap", {**wrong, "update_secret": "always"})
+    assert run("ldap", {**wrong, "update_secret": "on_create"})["changed"] is False
+    result = run("ldap", wrong)
     assert (
         result["failed"]
         and "invalid credentials" in result["msg"]

@@ -438,8 +438,11 @@ def test_replication_target_secret_is_sent_only_for_a_new_access_key_or_on_reque
 
     converge("bucket", desired("replica-1", "first-secret-of-it"))
     second.mc("admin", "user", "add", "s3", "replica-1", "second-secret-of-it")
-    # Changing only the target's secret key must report no change, because MinIO never returns that key for comparison.
-    assert run("bucket", desired("replica-1", "second-secret-of-it"))["changed"] is False
+    kept = desired("replica-1", "second-secret-of-it", update_secret="on_create")
+    assert run("bucket", kept)["changed"] is False
+    assert converge("bucket", desired("replica-1", "second-secret-of-it"))["changed"] is True
+    server.boto3().put_object(Bucket=name, Key=f"{name}/new", Body=b"new")
+    assert arrives(second, "one", f"{name}/new", b"new")
     always = desired("replica-1", "second-secret-of-it", update_secret="always")
     for _run in range(2):
         result = converge("bucket", always, repeats=False)

@@ -231,9 +231,7 @@ def test_no_audit_log_entry_is_lost_while_the_receiver_is_down(run, server, clie
     siem.server_close()
 
 
-def test_secret_server_setting_is_sent_only_if_it_is_missing_or_on_request(
-    converge, run, server, client
-):
+def test_secret_server_setting_is_sent_if_it_is_missing_or_different(converge, run, server, client):
     name = f"audit_webhook:{server.new('secret')}"
     desired = {"name": name, "settings": {"enable": "off", "endpoint": "https://a.example.com/"}}
     run("config", desired)
@@ -244,14 +242,9 @@ def test_secret_server_setting_is_sent_only_if_it_is_missing_or_on_request(
         and TOKEN not in str(first)
     )
     assert f"auth_token={TOKEN} " in exported(client)
-    assert (
-        run("config", {**desired, "secrets": {"auth_token": "another-token"}})["changed"] is False
-    )
-    result = converge(
-        "config",
-        {**desired, "secrets": {"auth_token": "another-token"}, "update_secret": "always"},
-        repeats=False,
-    )
+    another = {**desired, "secrets": {"auth_token": "another-token"}}
+    assert run("config", {**another, "update_secret": "on_create"})["changed"] is False
+    result = converge("config", another)
     assert result["changed"] is True and "auth_token=another-token " in exported(client)
     assert converge("config", {**desired, "secrets": {"auth_token": None}})["changed"] is True
     assert "another-token" not in exported(client)

@@ -120,8 +120,12 @@ def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
         "warm",
         *rest,
     )
+    same = {"name": theirs, **on(remote, bucket="warm", **desired)}
+    # Nothing says which secret the tier has, so that is sent once.
+    diff = run("tier", same)["diff"]
+    assert {**diff["before"], "secret_key": ""} == {**diff["after"], "secret_key": ""}
     for check in (True, False):
-        result = run("tier", {"name": theirs, **on(remote, bucket="warm", **desired)}, check=check)
+        result = run("tier", same, check=check)
         assert result["changed"] is False, result
     made = run("tier", {"name": ours, **on(remote, bucket="warm", **desired)})
     assert made["changed"] is True, made
@@ -133,7 +137,7 @@ def test_module_reports_no_change_for_an_equivalent_remote_tier_added_by_mc(
         run("tier", {"name": name, "state": "absent"})
 
 
-def test_remote_tier_credentials_are_overwritten_only_on_request(converge, run, server, remote):
+def test_changed_tier_credentials_arrive_if_the_remote_accepts_them(converge, run, server, remote):
     name = server.new("tier").upper()
     desired = {
         "name": name,
@@ -145,23 +149,28 @@ def test_remote_tier_credentials_are_overwritten_only_on_request(converge, run, 
     first = {**desired, "tier_access_key": "first", "tier_secret_key": SECRET + "first"}
     second = {**desired, "tier_access_key": "second", "tier_secret_key": SECRET + "second"}
     converge("tier", first)
-    assert "give the secret and set update_secret: always" in run("tier", second)["msg"]
-    wrong = run(
-        "tier", {**second, "tier_secret_key": "not-the-secret-of-it", "update_secret": "always"}
-    )
+    assert "give the secret" in run("tier", {**second, "update_secret": "on_create"})["msg"]
+    wrong = run("tier", {**second, "tier_secret_key": "not-the-secret-of-it"})
     assert (
         wrong["failed"]
         and f"tier {name}: cannot set its credentials: " in wrong["msg"]
         and "not-the-secret" not in str(wrong)
     )
-    result = converge("tier", {**second, "update_secret": "always"}, repeats=False)
+    result = converge("tier", second)
     assert result["diff"]["after"]["secret_key"] == "(not shown, newly set)" and SECRET not in str(
         result
     )
     remote.mc("admin", "user", "disable", "s3", "first")
     server.mc("ilm", "tier", "check", "s3", name)
     remote.mc("admin", "user", "enable", "s3", "first")
+    remote.mc("admin", "user", "add", "s3", "second", "the-next-secret")
+    assert converge("tier", {**second, "tier_secret_key": "the-next-secret"})["changed"] is True
+    server.mc("ilm", "tier", "check", "s3", name)
+    remote.mc("admin", "user", "add", "s3", "second", SECRET + "second")
+    records = server.text("admin", "policy", "ls", "s3").count("oracle1-state-tier-")
+    assert "oracle1-state" not in str(run("manifest_info", {"kinds": ["policies"]}))
     run("tier", {"name": name, "state": "absent"})
+    assert server.text("admin", "policy", "ls", "s3").count("oracle1-state-tier-") == records - 1
 
 
 def test_non_empty_tier_is_added_and_removed_only_with_force(converge, run, server, remote):
@@ -216,7 +225,7 @@ def test_documented_examples_of_the_tier_module_run_without_printing_secrets(
         cold_access_key="first",
         cold_secret_key=SECRET + "first",
     )
-    assert output.count("changed: [localhost]") == 3 and SECRET not in output
+    assert output.count("changed: [localhost]") == 2 and SECRET not in output
 
 
 @pytest.mark.parametrize(

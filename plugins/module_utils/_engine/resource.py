@@ -17,6 +17,13 @@ from .references import EXISTS
 from .source import Source
 from .state import Field, Observed, Plan, filled
 
+UPDATE_SECRET: dict[str, Any] = {
+    "type": "str",
+    "choices": ["on_create", "when_different", "always"],
+    "default": "when_different",
+    "no_log": False,
+}
+
 
 @dataclass(frozen=True)
 class Wanted:
@@ -24,6 +31,7 @@ class Wanted:
 
     values: the normalized values of the options that the user set.
     all_fields: no change is requested, and every field should be read from the server.
+    earlier: what this run has already read, if the resource is read again before a write.
     """
 
     resource: Resource
@@ -33,11 +41,18 @@ class Wanted:
     options: Mapping[str, Any]
     secret: Any = field(default=None, repr=False)
     all_fields: bool = False
+    earlier: Observed | None = field(default=None, repr=False, compare=False)
 
     @property
     def subject(self) -> str:
         """The resource's type and name for use in messages, for example "bucket logs"."""
         return f"{self.resource.kind} {self.name}"
+
+    @property
+    def compares_secret(self) -> bool:
+        """Whether a secret is given that must replace another one on the server."""
+        replaces = self.options.get("update_secret") != "on_create"
+        return self.present and self.secret is not None and replaces
 
     def reads(self, name: str) -> bool:
         """Whether to read this setting from MinIO: the user set it, or all settings are read."""
@@ -82,9 +97,6 @@ class Resource:
     secret_spec: Mapping[str, Any] = {"type": "str"}
     # Whether creating the resource requires its secret, such as a user's secret key.
     secret_needed: bool = True
-    # Allowed values of the update_secret option. A subclass adds "when_different" only if its
-    # read() can detect that the secret on the server differs.
-    secret_sent: Sequence[str] = ("on_create", "always")
 
     # -- required methods --------------------------------------------------------------------------
 
@@ -172,7 +184,7 @@ class Resource:
         return ()
 
     def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
-        """Whether the server's secret is known to differ from the desired secret."""
+        """Whether the server's secret differs from the desired secret, or may differ."""
         return False
 
     def notes(
@@ -207,11 +219,6 @@ class Resource:
         }
         if self.secret:
             result[self.secret] = {**self.secret_spec, "no_log": True}
-            result["update_secret"] = {
-                "type": "str",
-                "choices": [*self.secret_sent],
-                "default": "on_create",
-                "no_log": False,
-            }
+            result["update_secret"] = dict(UPDATE_SECRET)
         names = self.renamed if renamed else {}
         return {names.get(name, name): spec for name, spec in result.items()}

@@ -87,7 +87,7 @@ def write(
         if existing(observed) is not None:
             # Read the resource again now that the file lock is held: a parallel task can have
             # changed it since the first read.
-            observed = wanted.resource.read(client, wanted)
+            observed = wanted.resource.read(client, replace(wanted, earlier=observed))
             planned = plan(wanted, observed)
         if not planned.changed:
             return observed, planned

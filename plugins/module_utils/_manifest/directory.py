@@ -22,8 +22,9 @@ from .._engine.plan import plan, want
 from .._engine.resource import Resource
 from .._engine.source import Source
 from .._engine.write import observe
+from .._resources.account import differs
 from .._resources.group import GROUP
-from .._resources.iam import BEYOND, guarded, look_up, refuses_secret, unguarded
+from .._resources.iam import BEYOND, guarded, look_up, unguarded
 from .._resources.identity import LDAP, OPENID
 from .._resources.policy import POLICY
 from .._resources.policy_attachment import POLICY_ATTACHMENT
@@ -329,7 +330,7 @@ def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) 
                 "policy under the user in the manifest"
             )
         asking = replace(user, options={"update_secret": "when_different"})
-        if not outcome.plan.send_secret and refuses_secret(source, asking):
+        if not outcome.plan.send_secret and differs(source, asking, {}):
             yield (
                 f"{user.subject} would get another secret key when LDAP is enabled: set secret_key "
                 "to the user's current secret key"

@@ -5,7 +5,7 @@
 
 export-bucket-metadata and export-iam return zip archives. Snapshot serves the resources' normal
 read requests from these archives and forwards all others to the server, so both paths use the same
-parsing code. Secret keys in the IAM archive are dropped during parsing.
+parsing code. Secret keys in the IAM archive are replaced by their fingerprints during parsing.
 """
 
 from __future__ import annotations
@@ -22,11 +22,12 @@ from typing import Any, Callable
 from .._api.client import Answer, Client, beginning
 from .._api.errors import Problem, Rejected
 from .._resources.bucket.facets import FACETS
+from .._resources.exports import fingerprint
 
 _BY_QUERY = {facet.query: facet for facet in FACETS.values()}
 # Admin API commands whose responses are cached, because many resources of a manifest send the same
 # request.
-_ONCE = frozenset(("tier", "healthinfo", "help-config-kv", "list-config-history-kv"))
+_ONCE = frozenset(("tier", "config", "healthinfo", "help-config-kv", "list-config-history-kv"))
 _SECRETS = frozenset(("secretKey", "sessionToken"))
 
 
@@ -67,7 +68,13 @@ def unpack(archive: bytes) -> dict[str, bytes]:
 
 
 def _without_secrets(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    return {name: value for name, value in pairs if name not in _SECRETS}
+    kept = {name: value for name, value in pairs if name not in _SECRETS}
+    secret = dict(pairs).get("secretKey")
+    return {**kept, "fingerprint": fingerprint(secret)} if isinstance(secret, str) else kept
+
+
+def _fingerprint(account: Mapping[str, Any]) -> dict[str, str]:
+    return {"fingerprint": account["fingerprint"]} if "fingerprint" in account else {}
 
 
 @dataclass
@@ -189,7 +196,7 @@ def _user(identities: Mapping[str, Any], query: Mapping[str, str]) -> dict[str, 
     if user is None:
         return None
     policies = _mapped(identities, "user_mappings.json", name)
-    return {"status": user["status"], "policyName": policies}
+    return {"status": user["status"], "policyName": policies, **_fingerprint(user)}
 
 
 def _service_account(
@@ -211,6 +218,7 @@ def _service_account(
         "impliedPolicy": not policy,
         "policy": json.dumps(policy) if policy else "",
         "expiration": expiration,
+        **_fingerprint(account),
     }
 
 

@@ -12,7 +12,7 @@ from .._api import limits
 from .._api.client import Client, as_json
 from .._api.errors import Rejected
 from .._engine import canonical, dn
-from .._engine.model import Observed, Wanted
+from .._engine.model import Observed
 from .._engine.source import Source
 
 # The IAM resource types.
@@ -185,27 +185,6 @@ def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 # -- accounts --------------------------------------------------------------------------------------
-
-
-# Choices of the `update_secret` option for users and service accounts. "when_different" sets the
-# secret key if a test login with that key fails.
-SECRET_SENT = ("on_create", "when_different", "always")
-
-
-def refuses_secret(source: Source, wanted: Wanted) -> bool:
-    """Whether a test login shows that the account's secret key differs from the desired key.
-
-    The server never reveals secret keys. The login is tried only if `update_secret` is
-    "when_different". It cannot detect a difference for a disabled account.
-    """
-    if wanted.secret is None or wanted.options.get("update_secret") != "when_different":
-        return False
-    account = source.like(access_key=wanted.name, secret_key=wanted.secret, session_token=None)
-    try:
-        account.s3("GET", attempt="log in with its secret key")
-    except Rejected as error:
-        return error.code == "SignatureDoesNotMatch"
-    return False
 
 
 def set_status(client: Client, kind: str, name: str, status: str) -> None:

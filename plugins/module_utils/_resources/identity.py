@@ -13,8 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
-from email.utils import parsedate_to_datetime
+from datetime import datetime, timezone
 from typing import Any
 
 from .._api.client import Client
@@ -23,8 +22,10 @@ from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
+from .config import history
 from .config.notation import understood
 from .config.resource import CONFIGURATION
+from .config.secrets import compare
 from .iam import new_names
 
 # The name that MinIO gives to its default (unnamed) LDAP or OpenID configuration.
@@ -163,8 +164,21 @@ class Provider(Resource):
         ]
         if not changed:
             return None
-        facts = {"environment": stored.environment, "differs": stored.differs}
+        given = {self.secret: wanted.secret} if wanted.compares_secret else {}
+        secrets = compare(source, self.section(wanted.name), given, self.defaults)
+        facts = {
+            "environment": stored.environment,
+            "differs": stored.differs or secrets.pending,
+            "secret_differs": secrets.differs,
+        }
         return Observed(self.decoded(stored.values), facts)
+
+    def section(self, name: str) -> str:
+        """Return the provider's name in MinIO's configuration, such as identity_openid:staff."""
+        return self.subsystem if name == DEFAULT_NAME else f"{self.subsystem}:{name}"
+
+    def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
+        return bool(observed.facts.get("secret_differs"))
 
     def refuse(
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
@@ -312,18 +326,17 @@ def _stored(source: Source, provider: Provider, name: str) -> Stored:
     }
     environment = frozenset(item["key"] for item in shown if item.get("isEnv"))
     values, secret_waits = dict(live), False
-    entries = _entries(source, provider, name)
-    started = _started(source) if entries else datetime.now(timezone.utc)
+    entries = history.changes(source, provider.section(name), provider.defaults)
+    started = history.started(source) if entries else datetime.now(timezone.utc)
     # MinIO's start time is only known to the second, so also apply the changes from the second
     # before it. Applying a setting that is already loaded is harmless; missing a pending one is
     # not.
-    second = timedelta(seconds=1)
     for moment, written in entries:
-        if moment < started - second:
+        if moment < started - history.SECOND:
             continue
         settings = {key: value for key, value in written.items() if key != provider.secret}
         values.update({ENABLE: "on", **settings})
-        if provider.secret in written and moment >= started + second:
+        if provider.secret in written and moment >= started + history.SECOND:
             secret_waits = True
     # Environment variables override stored values.
     values.update({key: live[key] for key in environment})
@@ -341,36 +354,6 @@ def _shown(source: Source, provider: Provider, name: str) -> list[dict[str, Any]
             raise
         return []
     return answer.json().get("info") or []
-
-
-def _history(source: Source) -> list[dict[str, Any]]:
-    """Return MinIO's history of configuration changes."""
-    query, attempt = {"count": "0"}, "read the configuration history"
-    answer = source.admin("GET", "list-config-history-kv", query, decrypted=True, attempt=attempt)
-    return answer.json() or []
-
-
-def _entries(
-    source: Source, provider: Provider, name: str
-) -> list[tuple[datetime, dict[str, str]]]:
-    """Return (time, settings) for each past change to this LDAP or OpenID setup, oldest first."""
-    head = provider.subsystem if name == DEFAULT_NAME else f"{provider.subsystem}:{name}"
-    entries = []
-    for entry in _history(source):
-        moment = canonical.moment(entry["createTime"]).replace("Z", "+00:00")
-        for line in entry.get("data", "").splitlines():
-            if line.startswith(f"{head} "):
-                written = understood(line[len(head) + 1 :], provider.defaults)
-                entries.append((datetime.fromisoformat(moment), written))
-    return sorted(entries, key=lambda entry: entry[0])
-
-
-def _started(source: Source) -> datetime:
-    """Return the start time of the node with the longest uptime."""
-    info = source.admin("GET", "info", attempt="read the server's uptime")
-    servers = info.json().get("servers") or []
-    uptime = max((server.get("uptime") or 0 for server in servers), default=0)
-    return parsedate_to_datetime(info.headers["Date"]) - timedelta(seconds=uptime)
 
 
 # -- LDAP ------------------------------------------------------------------------------------------
@@ -502,7 +485,7 @@ class OpenID(Provider):
         answer = source.admin("GET", "idp-config/openid", decrypted=True, attempt=attempt)
         names = {item["name"] for item in answer.json() or []}
         written = re.compile(rf"^{self.subsystem}(?::(\S+))? ", re.MULTILINE)
-        for entry in _history(source):
+        for entry in history.history(source):
             found = written.finditer(entry.get("data", ""))
             names.update(match[1] or DEFAULT_NAME for match in found)
         return sorted(names)

@@ -15,6 +15,7 @@ from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
+from . import records
 from .iam import (
     attachments,
     guarded,
@@ -104,7 +105,7 @@ class Policy(Resource):
 
     def names(self, source: Source) -> list[str]:
         listed = source.admin("GET", "list-canned-policies", attempt="list the policies").json()
-        return sorted(listed or {})
+        return sorted(name for name in listed or {} if not name.startswith(records.PREFIX))
 
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
         """Return the policy's manifest entry, or None for an unmodified built-in policy."""

@@ -16,20 +16,10 @@ from .._api.client import Client, as_json
 from .._api.errors import Rejected
 from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted, filled
-from .._engine.resource import Resource
 from .._engine.source import Source
 from .._engine.validation import VALUE
-from .iam import (
-    SECRET_SENT,
-    STATUS,
-    guarded,
-    look_up,
-    refuses_secret,
-    too_large,
-    unguarded,
-    with_guard,
-    without_guard,
-)
+from .account import DIFFERS, Account, differs
+from .iam import STATUS, guarded, look_up, too_large, unguarded, with_guard, without_guard
 
 # The expiration date that tells MinIO, in an update request, that a service account never expires.
 NEVER = "1970-01-01T00:00:00Z"
@@ -48,7 +38,7 @@ def _user(name: str) -> str:
     return name if "=" in name else canonical.stored_name(name)
 
 
-class ServiceAccount(Resource):
+class ServiceAccount(Account):
     """A user's access key. An optional embedded policy restricts the user's permissions."""
 
     kind = "service_account"
@@ -62,8 +52,6 @@ class ServiceAccount(Resource):
         Field("guard", {"type": "bool"}),
         Field("expiration", {"type": VALUE}, canonical.moment),
     )
-    secret = "secret_key"
-    secret_sent = SECRET_SENT
     renamed = {"access_key": "account_access_key", "secret_key": "account_secret_key"}
     after = ("user",)
 
@@ -94,7 +82,7 @@ class ServiceAccount(Resource):
                 **unguarded(canonical.policy(embedded, principals=False), alone=True),
                 "expiration": canonical.moment(account.get("expiration") or ""),
             },
-            {"refuses_secret": refuses_secret(source, wanted)},
+            {DIFFERS: differs(source, wanted, account)},
         )
 
     def has_expired(self, wanted: Wanted) -> bool:
@@ -197,9 +185,6 @@ class ServiceAccount(Resource):
     def describe(self, name: str, observed: Observed) -> Mapping[str, Any] | None:
         values = without_guard(observed.values)
         return {**filled(values), **({"guard": False} if "guard" in values else {})}
-
-    def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
-        return bool(observed.facts.get("refuses_secret"))
 
 
 def _refuse_size(wanted: Wanted, there: Mapping[str, Any], after: Mapping[str, Any]) -> str | None:

@@ -17,6 +17,7 @@ from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
+from . import tier_secret
 
 RESERVED = ("STANDARD", "REDUCED_REDUNDANCY")
 # Maps each tier type to the key that holds the tier's settings in MinIO's admin API JSON.
@@ -116,8 +117,15 @@ class Tier(Resource):
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         for tier in _tiers(source):
             if tier["Name"] == wanted.name:
-                return Observed(_values(tier))
+                known = not wanted.compares_secret or tier_secret.is_recorded(
+                    source, wanted.name, wanted.secret
+                )
+                return Observed(_values(tier), {"secret_differs": not known})
         return None
+
+    def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
+        changing = _changing(observed, wanted.values)
+        return wanted.compares_secret and bool(changing or observed.facts.get("secret_differs"))
 
     def refuse(
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
@@ -146,7 +154,12 @@ class Tier(Resource):
     def write(
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
-        secret = secret or ""
+        with tier_secret.recording(client, wanted.name, secret):
+            self._write(client, wanted, observed, plan, secret or "")
+
+    def _write(
+        self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: str
+    ) -> None:
         if observed is not None:
             client.admin(
                 "POST",
@@ -170,7 +183,8 @@ class Tier(Resource):
             raise
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        client.admin("DELETE", f"tier/{wanted.name}", _force(wanted), attempt="remove it")
+        with tier_secret.recording(client, wanted.name, None):
+            client.admin("DELETE", f"tier/{wanted.name}", _force(wanted), attempt="remove it")
 
     def names(self, source: Source) -> list[str]:
         return sorted(tier["Name"] for tier in _tiers(source))
@@ -207,18 +221,19 @@ def _refuse_credential(
         if kind == "azure" and bool(after.get("tenant_id")) != bool(after.get("client_id")):
             return "tenant_id and client_id must be set together"
         return None
-    changing = [
-        name
-        for name in ("access_key", *_PRINCIPAL)
-        if name in after and after[name] != observed.values[name]
-    ]
-    sent = wanted.secret is not None and wanted.options.get("update_secret") == "always"
-    if changing and not sent:
+    changing = _changing(observed, after)
+    if changing and not wanted.compares_secret:
         return (
             f"{', '.join(changing)} can only be changed together with the secret of the tier: give "
-            "the secret and set update_secret: always"
+            "the secret, without update_secret: on_create"
         )
     return None
+
+
+def _changing(observed: Observed, after: Mapping[str, Any]) -> list[str]:
+    """List the changed settings that belong to the tier's credentials."""
+    names = ("access_key", *_PRINCIPAL)
+    return [name for name in names if name in after and after[name] != observed.values[name]]
 
 
 def _is_address(kind: str, endpoint: str) -> bool:

@@ -13,20 +13,18 @@ from .._api.client import Client
 from .._api.errors import NotPossible, Rejected
 from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted
-from .._engine.resource import Resource
 from .._engine.source import Source
+from .account import DIFFERS, Account, differs
 from .iam import (
     FLAG,
     FROM_LDAP,
     NAMES,
-    SECRET_SENT,
     STATUS,
     adding,
     attach,
     look_up,
     misnamed,
     new_names,
-    refuses_secret,
     set_status,
     stays_disabled,
 )
@@ -37,7 +35,7 @@ def _policies(names: Any) -> list[str]:
     return sorted({canonical.stored_name(name) for name in canonical.names(names)})
 
 
-class User(Resource):
+class User(Account):
     """A user with a secret key and attached policies."""
 
     kind = "user"
@@ -46,8 +44,6 @@ class User(Resource):
         Field("policies", NAMES, _policies, adding("policies_authoritative")),
     )
     options = {"policies_authoritative": FLAG}
-    secret = "secret_key"
-    secret_sent = SECRET_SENT
     renamed = {"secret_key": "user_secret_key"}
     unlocked = True
     after = ("policy",)
@@ -65,7 +61,7 @@ class User(Resource):
         policies = filter(None, (user.get("policyName") or "").split(","))
         return Observed(
             {"status": user["status"], "policies": sorted(policies)},
-            {"refuses_secret": refuses_secret(source, wanted)},
+            {DIFFERS: differs(source, wanted, user)},
         )
 
     def refuse(
@@ -112,9 +108,6 @@ class User(Resource):
     def names(self, source: Source) -> list[str]:
         answer = source.admin("GET", "list-users", decrypted=True, attempt="list the users")
         return sorted(answer.json() or {})
-
-    def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
-        return bool(observed.facts.get("refuses_secret"))
 
 
 def _set_secret(client: Client, name: str, secret: str, status: str, attempt: str) -> None:

@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Rejected
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.snapshot import Snapshot
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.exports import fingerprint
 
 SECRET = "a-secret-nobody-may-see"
 BUCKETS = {
@@ -191,6 +192,9 @@ def test_admin_api_read_goes_to_the_server_only_if_the_cached_export_lacks_the_d
 ):
     source, seen = snapshot("buckets", "identities")
     found = source.admin("GET", command, query).json()
+    for account in (found, *found.values()) if isinstance(found, dict) else ():
+        if isinstance(account, dict):
+            assert account.pop("fingerprint", None) in (None, fingerprint(SECRET))
     assert found == ({"from": "the server"} if answer is None else answer)
     assert len(seen) == (answer is None) and SECRET not in str(source.identities)
 
@@ -211,6 +215,7 @@ def test_service_account_from_the_cached_export_has_the_admin_api_format(
         source.admin("GET", "info-service-account", {"accessKey": name}).json(),
         IDENTITIES["iam-assets/svcaccts.json"][name],
     )
+    assert found.pop("fingerprint", None) == (fingerprint(SECRET) if name == "plain" else None)
     assert found == {
         "parentUser": "ocr",
         "accountStatus": stored["status"],

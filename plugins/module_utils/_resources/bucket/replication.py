@@ -22,8 +22,10 @@ from ..._api.client import Client
 from ..._api.errors import NotPossible, Problem, Rejected
 from ..._engine.canonical import size
 from ..._engine.model import SENT
+from ..._engine.resource import UPDATE_SECRET
 from ..._engine.source import Source
 from ..._engine.validation import VALUE
+from .. import exports
 from . import rules as shared
 from .facets import FACETS
 from .rules import DesiredRules, Rule, inner, tag
@@ -33,12 +35,7 @@ _TARGET: dict[str, dict[str, Any]] = {
     "bucket": {"type": "str", "required": True},
     "access_key": {"type": "str", "no_log": False},
     "secret_key": {"type": "str", "no_log": True},
-    "update_secret": {
-        "type": "str",
-        "choices": ["on_create", "always"],
-        "default": "on_create",
-        "no_log": False,
-    },
+    "update_secret": UPDATE_SECRET,
     "region": {"type": "str"},
     "sync": {"type": "bool"},
     "bandwidth": {"type": VALUE},
@@ -92,10 +89,14 @@ _SECOND = 1_000_000_000
 
 @dataclass(frozen=True)
 class There:
-    """A bucket's current replication: its rules as XML, if any, and its remote targets."""
+    """A bucket's current replication: its rules as XML, if any, and its remote targets.
+
+    stale: the hosts of the targets that have, or may have, another secret key than the desired one.
+    """
 
     document: bytes | None
     targets: Sequence[Mapping[str, Any]]
+    stale: frozenset[str] = frozenset()
 
     def rules(self) -> list[Rule]:
         """Parse the replication rules into module options, each with its remote target."""
@@ -103,6 +104,13 @@ class There:
 
 
 NOTHING = There(None, [])
+
+
+@dataclass(frozen=True)
+class Desired(DesiredRules):
+    """compared: the hosts of the targets whose secret key is sent if it differs."""
+
+    compared: frozenset[str] = frozenset()
 
 
 # -- desired state ---------------------------------------------------------------------------------
@@ -126,8 +134,12 @@ def desired(entries: Sequence[Rule]) -> DesiredRules:
                 )
     rules = [{**rule, "target": targets[_host(rule["target"])]} for rule in wanted.rules]
     present = [entry["target"] for entry in entries if entry.get("state") != "absent"]
-    secrets = {_host(item): item["secret_key"] for item in present if item.get("secret_key")}
-    return DesiredRules(rules, wanted.removed, secrets)
+    given = [(_host(_wanted_target(item)), item) for item in present if item.get("secret_key")]
+    secrets = {host: item["secret_key"] for host, item in given}
+    compared = {
+        host for host, item in given if item.get("update_secret") in (None, "when_different")
+    }
+    return Desired(rules, wanted.removed, secrets, frozenset(compared))
 
 
 def _canonical(entry: Rule) -> dict[str, Any]:
@@ -209,7 +221,8 @@ def complete(wanted: DesiredRules, there: There | None) -> DesiredRules:
         if now and _is_another({**now, **declared}, now):
             now = {}
         target = {**ATTRIBUTES, **now, **declared}
-        if any(target.get(name) != now.get(name) for name in ("endpoint", "access_key")):
+        stale = there is not None and _host(target) in there.stale
+        if stale or any(target.get(name) != now.get(name) for name in ("endpoint", "access_key")):
             target["secret_key"] = SENT
         rules.append({**rule, "target": target})
     return replace(wanted, rules=rules)
@@ -280,6 +293,20 @@ def read(source: Source, bucket: str, new_rules: bool) -> There:
     document = FACETS["replication"].read(source, bucket)
     needed = new_rules or document is not None
     return There(document, targets(source, bucket) if needed else [])
+
+
+def with_stale_secrets(source: Source, bucket: str, there: There, wanted: Desired | None) -> There:
+    """Compare the targets' secret keys, which only the export of the bucket's metadata reveals."""
+    arns = {_host(_target(item)): item["arn"] for item in there.targets}
+    if wanted is None or not (hosts := wanted.compared.intersection(arns)):
+        return there
+    export = exports.files(source, "export-bucket-metadata", {"bucket": bucket})
+    stored = {
+        inner(target, "Arn"): target.findtext("Credentials/SecretAccessKey")
+        for target in ElementTree.fromstring(export.get("bucket-targets.json") or b"<none/>")
+    }
+    stale = {host for host in hosts if stored.get(arns[host]) != wanted.secrets[host]}
+    return replace(there, stale=frozenset(stale))
 
 
 def in_force(document: bytes | None) -> bool:
@@ -455,7 +482,7 @@ def _restoring(
 
     The error then says whether the rollback succeeded.
 
-    The server never reveals a target's secret, so restored targets use the new credentials.
+    Restored targets use the new credentials, which the server has just accepted.
     """
     try:
         yield

@@ -220,6 +220,7 @@ class Bucket(Resource):
         if wanted.reads("replication"):
             desired = wanted.values.get("replication")
             there = replication.read(source, name, new_rules=bool(desired and desired.rules))
+            there = replication.with_stale_secrets(source, name, there, desired)
             facts["replication"], values["replication"] = there, there.rules()
         if wanted.reads("access"):
             values["access"] = access_of(values["policy"], name)

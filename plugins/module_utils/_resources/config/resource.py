@@ -21,8 +21,10 @@ from ..._engine import canonical
 from ..._engine.model import Field, Observed, Plan, Wanted
 from ..._engine.resource import Resource
 from ..._engine.source import Source
+from . import history
 from .keys import DEFAULTS, DYNAMIC, OTHER_KINDS, REVEALING, SECRET, USERINFO, Help
-from .notation import command, printed, texts, understood, unwritable
+from .notation import command, printed, texts, unwritable
+from .secrets import compare
 
 # Name of the file lock for all configuration writes. One lock is shared because MinIO stores its
 # whole configuration as one document.
@@ -148,11 +150,10 @@ class Config(Resource):
         """Whether any secret must be added, changed or removed on the server."""
         there = observed.facts["values"]
         for key, value in texts(wanted.secret).items():
-            # MinIO does not return some secrets, so their values cannot be compared. Such a secret
-            # counts as changed only if the user asks to remove it (null).
+            # _facts() has compared the hidden secrets.
             if there[key] != (value or "") and (value is None or there[key] != HIDDEN):
                 return True
-        return False
+        return bool(observed.facts.get("secret_differs"))
 
     def write(
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
@@ -252,6 +253,7 @@ def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str,
     configured: whether it is a stored target or has non-default values.
     overridden: key -> (environment variable, value) for each override.
     pending: whether stored changes are waiting for a restart.
+    secret_differs: whether a hidden secret differs from the desired one.
     """
     name, is_target = wanted.name, ":" in wanted.name
     running, overridden = _running(source, name, help_)
@@ -267,13 +269,20 @@ def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str,
         for key, value in values.items()
         if value == _REDACTED or not help_.same(key, value, help_.default(key))
     ]
+    given = texts(wanted.secret) if wanted.compares_secret else {}
+    hidden = {
+        key: text for key, text in given.items() if text is not None and values[key] == HIDDEN
+    }
+    secrets = compare(source, name, hidden, known)
+    waiting = secrets.pending or _differ(None if stored is None else values, running)
     return stored is not None, {
         "help": help_,
         "known": known,
         "values": values,
         "configured": stored is not None and (is_target or bool(changed)),
         "overridden": overridden,
-        "pending": not dynamic and _differ(None if stored is None else values, running),
+        "pending": not dynamic and waiting,
+        "secret_differs": secrets.differs,
     }
 
 
@@ -342,20 +351,8 @@ def _all_stored(source: Source) -> dict[str, dict[str, list[dict[str, str]] | No
 
 def _set_last(source: Source, name: str, keys: Sequence[str]) -> dict[str, str]:
     """Return the most recent value of each key from MinIO's history of configuration changes."""
-    answer = source.admin(
-        "GET",
-        "list-config-history-kv",
-        {"count": "0"},
-        decrypted=True,
-        attempt="read the configuration history",
-    )
-    result: dict[str, str] = {}
-    for entry in sorted(answer.json() or [], key=lambda item: item["createTime"]):
-        for row in entry["data"].splitlines():
-            subject, _blank, rest = row.partition(" ")
-            if subject in (name, f"{name}:_"):
-                result.update(understood(rest, keys))
-    return result
+    past = history.changes(source, name, keys)
+    return {key: value for _moment, values in past for key, value in values.items()}
 
 
 def _unredacted(

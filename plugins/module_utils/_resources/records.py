@@ -1,0 +1,64 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The collection's own records in a cluster: sets of fingerprints, stored as IAM policies.
+
+Every MinIO has policies, and backups contain them. These are attached to nobody, and only deny.
+The format is stored, and described in docs/contributing/decisions.md.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterable, Iterator
+
+from .._api.client import Client
+from .._api.errors import Rejected
+from .._engine.source import Source
+
+PREFIX = "oracle1-state-"
+_ARN = "arn:aws:s3:::oracle1-state/"
+
+
+@contextlib.contextmanager
+def _if_permitted() -> Iterator[None]:
+    # An account may manage users or tiers without the permission to manage policies.
+    try:
+        yield
+    except Rejected as error:
+        if error.code not in ("AccessDenied", "XMinioAdminNoSuchPolicy"):
+            raise
+
+
+def read(source: Source, beginning: str) -> dict[str, set[str]]:
+    """Return the entries of each record whose name has this beginning."""
+    policies = {}
+    with _if_permitted():
+        policies = source.admin("GET", "list-canned-policies", attempt="list the policies").json()
+    return {
+        name.removeprefix(PREFIX): {
+            resource.removeprefix(_ARN)
+            for statement in document.get("Statement") or ()
+            for resource in statement.get("Resource") or ()
+        }
+        for name, document in (policies or {}).items()
+        if name.startswith(PREFIX + beginning)
+    }
+
+
+def write(client: Client, name: str, entries: Iterable[str]) -> bool:
+    """Create or replace a record. Return False if the account may not."""
+    resources = [_ARN + entry for entry in sorted(entries)]
+    statement = {"Effect": "Deny", "Action": ["s3:GetObject"], "Resource": resources}
+    document = {"Version": "2012-10-17", "Statement": [statement]}
+    with _if_permitted():
+        attempt = f"write the policy {PREFIX}{name}"
+        client.admin("PUT", "add-canned-policy", {"name": PREFIX + name}, document, attempt=attempt)
+        return True
+    return False
+
+
+def remove(client: Client, name: str) -> None:
+    with _if_permitted():
+        attempt = f"remove the policy {PREFIX}{name}"
+        client.admin("DELETE", "remove-canned-policy", {"name": PREFIX + name}, attempt=attempt)
