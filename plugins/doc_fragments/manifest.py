@@ -20,8 +20,9 @@ def _short_form(key: str, kind: str) -> dict[str, Any]:
     An example of that option is `buckets: {backups: read-write}`. The modules do not have it.
     """
     becomes = (
-        f"It becomes the policy C(buckets-{kind}-NAME), which is attached in addition to "
-        f"O(manifest.{key}[].policies), and removed together with the {kind}."
+        f"It becomes the policy C(buckets-{kind}-NAME), which is removed together with the {kind}. "
+        f"With O(manifest.{key}[].policies) it makes one list: if either option is given, the "
+        f"{kind} loses every other policy."
         if key in grants.ATTACHING
         else f"It replaces O(manifest.{key}[].policy)."
     )

@@ -13,6 +13,8 @@ description:
     dependency order.
   - Objects that are not in the manifest are left unchanged, unless O(prune) lists their kind. If an
     object fails, the others are still applied. The task then fails and lists the failed objects.
+  - A list that is given, such as a user's policies or a bucket's lifecycle rules, is the whole
+    list. An option that is left out changes nothing.
   - In the manifest, C({\{), C({\%) and C({\#) stand for the literal text C({{), C({%) and C({#),
     except in secrets.
   - A manifest has at most 60,000 objects.
@@ -76,10 +78,12 @@ options:
     description:
       - Object kinds to prune. Objects of these kinds that exist on the server but not in the
         manifest are deleted.
-      - Built-in policies are never pruned. Neither are the calling account, its parent user and
-        that user's groups. Objects that a remaining object depends on, in the manifest or not, are
-        kept and listed in RV(kept). These are attached policies, role policies, users with service
-        accounts, members of a group in the manifest, and tiers used by a lifecycle rule.
+      - A user is deleted with its access keys. Built-in policies are never pruned.
+      - The task fails, also in check mode, if it must keep an object. RV(kept) lists these objects,
+        and the others are still pruned. It keeps the calling account, its parent user, that user's
+        groups, and what a remaining object depends on. These are attached policies, role policies,
+        the users of service accounts and the members of groups in the manifest, and tiers used by a
+        lifecycle rule. Add such an object to the manifest or to O(prune_keep).
       - Pruning a bucket that contains objects or versions fails unless O(prune_force) is true. A
         group is emptied and then deleted.
       - Has no effect when O(assume_empty_if_unreachable) treats the server as not yet installed.
@@ -205,7 +209,7 @@ counts:
       description: Objects that could not be applied.
       type: int
 results:
-  description: One entry per object of the manifest, then one for each object that is pruned.
+  description: One entry per object of the manifest, then one for each other object that is removed.
   returned: success or failure of objects
   type: list
   elements: dict
@@ -230,11 +234,16 @@ results:
         - Whether the servers must restart before the stored setting takes effect, or before the
           object can be written. Only for kinds that can require a restart.
       type: bool
+    removed_entries:
+      description: The names of the entries that leave the object's lists, by option. Only if there
+        are any.
+      type: dict
+      version_added: 2.0.0
     pruned:
       description: V(true) if the object is not in the manifest and was selected by O(prune).
       type: bool
 kept:
-  description: Objects that are not in the manifest but that O(prune) did not delete.
+  description: Objects that are not in the manifest but that O(prune) must keep. They fail the task.
   returned: when O(prune) names a kind
   type: list
   elements: dict

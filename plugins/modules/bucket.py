@@ -61,13 +61,15 @@ options:
     type: str
   tags:
     description:
-      - Bucket tags, up to 50. They are merged with the existing tags.
+      - Bucket tags, up to 50. Other tags are removed unless O(tags_authoritative) is false.
       - A null value removes the tag.
     type: dict
   tags_authoritative:
-    description: Whether tags that are not in O(tags) are removed.
+    description:
+      - Whether tags that are not in O(tags) are removed.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   access:
     description:
       - Anonymous access to the bucket.
@@ -88,7 +90,7 @@ options:
   lifecycle:
     description:
       - Lifecycle rules, identified by O(lifecycle[].id). Each rule is replaced as a whole.
-      - Rules with other IDs are kept unless O(lifecycle_authoritative) is true.
+      - Rules with other IDs are removed unless O(lifecycle_authoritative) is false.
       - The AWS format, as written by C(mc ilm rule export), is also accepted, as data or as JSON
         text.
     type: list
@@ -174,9 +176,11 @@ options:
             servers instead, which applies to the whole cluster.
         type: int
   lifecycle_authoritative:
-    description: Whether rules that are not in O(lifecycle) are removed.
+    description:
+      - Whether rules that are not in O(lifecycle) are removed.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   default_retention:
     description:
       - Default retention for new object versions, used if the upload sets none. Requires
@@ -217,7 +221,7 @@ options:
         notification target of the server, and is replaced as a whole.
       - C(mc event add) creates rules without an ID. Such a rule is matched to the rule in this list
         that has the same content.
-      - Rules with other IDs are kept unless O(notification_authoritative) is true.
+      - Rules with other IDs are removed unless O(notification_authoritative) is false.
     type: list
     elements: dict
     suboptions:
@@ -250,16 +254,19 @@ options:
         description: Only objects whose key ends with this suffix.
         type: str
   notification_authoritative:
-    description: Whether rules that are not in O(notification) are removed.
+    description:
+      - Whether rules that are not in O(notification) are removed.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   replication:
     description:
       - Bucket replication rules and their remote targets, identified by O(replication[].id).
       - A rule is replaced as a whole, and takes its defaults from C(mc replicate add).
       - Requires versioning on both the source and the target bucket. If the source has object lock,
         the target needs it too.
-      - Rules with other IDs are kept unless O(replication_authoritative) is true.
+      - Rules with other IDs are removed unless O(replication_authoritative) is false.
+      - The rules that site replication and C(rebuild.yml) have created stay.
       - A target that is no longer used by any rule is removed.
     type: list
     elements: dict
@@ -385,9 +392,11 @@ options:
                 remote server. Enabled by default for new targets.
             type: bool
   replication_authoritative:
-    description: Whether rules that are not in O(replication) are removed.
+    description:
+      - Whether rules that are not in O(replication) are removed.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   cors:
     description:
       - CORS rules, which define the origins from which browsers may use the bucket. They grant no
@@ -462,7 +471,6 @@ EXAMPLES = r"""
 - name: Expire cached results and remove all other lifecycle rules
   oracle1.minio.bucket:
     name: oracle1-cache
-    lifecycle_authoritative: true
     lifecycle:
       - id: ttl
         prefix: results/
@@ -503,7 +511,6 @@ EXAMPLES = r"""
   oracle1.minio.bucket:
     name: oracle1-backups
     versioning: enabled
-    replication_authoritative: true
     replication:
       - id: offsite
         priority: 1
@@ -530,6 +537,12 @@ bucket:
   returned: success
   type: dict
   sample: {name: oracle1-cache, quota: 10737418240, versioning: enabled}
+removed_entries:
+  description: The names of the entries that the task removes, by option.
+  returned: if the task removes entries
+  type: dict
+  sample: {lifecycle: [one-week]}
+  version_added: 2.0.0
 requests:
   description: Number of requests sent to the server.
   returned: success

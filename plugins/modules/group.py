@@ -22,7 +22,10 @@ options:
     type: str
     required: true
   state:
-    description: Whether the group exists.
+    description:
+      - Whether the group exists.
+      - V(absent) also removes the policy C(buckets-group-NAME) unless
+        another account has it.
     type: str
     choices: [present, absent]
     default: present
@@ -40,22 +43,27 @@ options:
     type: list
     elements: str
   members_authoritative:
-    description: Whether to remove members that are not in O(members).
+    description:
+      - Whether to remove members that are not in O(members).
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   policies:
     description:
       - Names of policies that are attached to the group. They must exist, or be in the same
         manifest.
       - To attach a policy to a group that is managed elsewhere, use
-        M(oracle1.minio.policy_attachment). If both modules manage the same group, only one may be
-        authoritative.
+        M(oracle1.minio.policy_attachment). If both modules manage the same group in separate tasks,
+        set O(policies_authoritative=false) here and C(authoritative=false) there.
+      - Changing the policies of a group that stays disabled needs C(admin:ImportIAM).
     type: list
     elements: str
   policies_authoritative:
-    description: Whether policies that are not in O(policies) are detached.
+    description:
+      - Whether policies that are not in O(policies) are detached.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   force:
     description:
       - Whether to delete a group that still has members. The members are removed from the group
@@ -81,7 +89,6 @@ EXAMPLES = r"""
   oracle1.minio.group:
     name: readers
     members: [grouped]
-    members_authoritative: true
 
 - name: Remove the group, although it has members
   oracle1.minio.group:
@@ -98,6 +105,12 @@ group:
   returned: success
   type: dict
   sample: {members: [edge], name: readers, policies: [readonly], status: enabled}
+removed_entries:
+  description: The names of the entries that the task removes, by option.
+  returned: if the task removes entries
+  type: dict
+  sample: {members: [edge]}
+  version_added: 2.0.0
 requests:
   description: Number of requests sent to the server.
   returned: success
@@ -112,12 +125,12 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import revocations
+from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated, revocations
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.group import GROUP
 
 
 def main() -> None:
-    run(GROUP, revocations.unconfirmed)
+    run(GROUP, revocations.unconfirmed, generated.leftovers)
 
 
 if __name__ == "__main__":

@@ -15,7 +15,8 @@ description:
     manifest already contains the user or group, use the option
     O(oracle1.minio.user#module:policies) of M(oracle1.minio.user) or M(oracle1.minio.group)
     instead.
-  - Other attached policies are kept unless O(authoritative=true).
+  - Other attached policies are detached unless O(authoritative=false). If a manifest also lists
+    policies in the entry of the user or group, the two lists are joined there.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -41,9 +42,11 @@ options:
     type: list
     elements: str
   authoritative:
-    description: Whether policies that are not in O(policies) are detached.
+    description:
+      - Whether policies that are not in O(policies) are detached.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
 
@@ -57,12 +60,12 @@ EXAMPLES = r"""
   oracle1.minio.policy_attachment:
     entity: user:attached
     policies: [readonly]
+    authoritative: false
 
 - name: Attach a policy and detach all others
   oracle1.minio.policy_attachment:
     entity: user:attached
     policies: [writeonly]
-    authoritative: true
 
 - name: Detach all policies
   oracle1.minio.policy_attachment:
@@ -78,6 +81,12 @@ policy_attachment:
   returned: success
   type: dict
   sample: {entity: 'user:edge', policies: [readonly]}
+removed_entries:
+  description: The names of the entries that the task removes, by option.
+  returned: if the task removes entries
+  type: dict
+  sample: {policies: [consoleAdmin]}
+  version_added: 2.0.0
 requests:
   description: Number of requests sent to the server.
   returned: success

@@ -32,8 +32,8 @@ options:
     default: present
   sites:
     description:
-      - The sites, including the local one, identified by O(sites[].name). They are merged with the
-        sites that already replicate.
+      - The sites, including the local one, identified by O(sites[].name). Other sites are removed
+        from the replication unless O(sites_authoritative) is false.
       - Required for the initial setup.
     type: list
     elements: dict
@@ -64,9 +64,11 @@ options:
             compared or stored.
         type: str
   sites_authoritative:
-    description: Whether to remove sites that are not in O(sites) from the replication.
+    description:
+      - Whether to remove sites that are not in O(sites) from the replication.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
   replicate_ilm_expiry:
     description: Whether to also replicate lifecycle expiry rules.
     type: bool
@@ -95,9 +97,10 @@ EXAMPLES = r"""
         secret_key: "{{ paris_secret_key }}"
   when: paris_secret_key is defined
 
-- name: Remove a site
+- name: Remove a site, and keep the others
   oracle1.minio.site_replication:
     name: berlin
+    sites_authoritative: false
     sites:
       - name: paris
         state: absent
@@ -121,6 +124,12 @@ site_replication:
     sites:
       - {name: berlin, endpoint: "https://minio.berlin.example.com:9000"}
       - {name: paris, endpoint: "https://minio.paris.example.com:9000"}
+removed_entries:
+  description: The names of the entries that the task removes, by option.
+  returned: if the task removes entries
+  type: dict
+  sample: {sites: [paris]}
+  version_added: 2.0.0
 requests:
   description: Number of requests sent to the server.
   returned: success

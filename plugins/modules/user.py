@@ -20,7 +20,10 @@ options:
     type: str
     required: true
   state:
-    description: Whether the user exists.
+    description:
+      - Whether the user exists.
+      - V(absent) also removes the user's access keys, and the policy C(buckets-user-NAME) unless
+        another account has it.
     type: str
     choices: [present, absent]
     default: present
@@ -46,14 +49,17 @@ options:
       - Names of policies that are attached to the user. They must exist, or be in the same
         manifest.
       - To attach a policy to a user that is managed elsewhere, use
-        M(oracle1.minio.policy_attachment). If both modules manage the same user, only one may be
-        authoritative.
+        M(oracle1.minio.policy_attachment). If both modules manage the same user in separate tasks,
+        set O(policies_authoritative=false) here and C(authoritative=false) there.
+      - Changing the policies of a user that stays disabled needs C(admin:ImportIAM).
     type: list
     elements: str
   policies_authoritative:
-    description: Whether policies that are not in O(policies) are detached.
+    description:
+      - Whether policies that are not in O(policies) are detached.
+      - Set it to V(false) if others also manage this list.
     type: bool
-    default: false
+    default: true
 extends_documentation_fragment: [oracle1.minio.connection, oracle1.minio.resource]
 """
 
@@ -69,7 +75,6 @@ EXAMPLES = r"""
     name: edge
     status: disabled
     policies: [readonly]
-    policies_authoritative: true
 
 - name: Remove the user
   oracle1.minio.user:
@@ -85,6 +90,12 @@ user:
   returned: success
   type: dict
   sample: {name: edge, policies: [readonly], status: disabled}
+removed_entries:
+  description: The names of the entries that the task removes, by option.
+  returned: if the task removes entries
+  type: dict
+  sample: {policies: [consoleAdmin]}
+  version_added: 2.0.0
 requests:
   description: Number of requests sent to the server.
   returned: success
@@ -99,12 +110,12 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import revocations
+from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated, revocations
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.user import USER
 
 
 def main() -> None:
-    run(USER, revocations.unconfirmed)
+    run(USER, revocations.unconfirmed, generated.leftovers)
 
 
 if __name__ == "__main__":

@@ -250,22 +250,23 @@ def test_bucket_settings_that_the_task_omits_are_left_unchanged(converge, run, s
     assert run("bucket", whole, check=True)["changed"] is False
 
 
-def test_unlisted_tags_and_lifecycle_rules_are_removed_only_in_authoritative_mode(
+def test_unlisted_tags_and_lifecycle_rules_are_removed_unless_the_list_is_shared(
     converge, run, server
 ):
     name = server.new()
     server.mc("mb", f"s3/{name}")
     server.mc("tag", "set", f"s3/{name}", "theirs=1&ours=1")
     server.mc("ilm", "rule", "add", "--expire-days", "3", "--prefix", "theirs/", f"s3/{name}")
-    theirs = run("bucket", {"name": name, "lifecycle": []}, check=True)["bucket"]["lifecycle"]
+    shared = {"name": name, "tags_authoritative": False, "lifecycle_authoritative": False}
+    theirs = run("bucket", {**shared, "lifecycle": []}, check=True)["bucket"]["lifecycle"]
     assert len(theirs) == 1 and theirs[0]["prefix"] == "theirs/"
     desired = {"name": name, "tags": {"ours": "2"}, "lifecycle": [{"id": "ours", "expire_days": 1}]}
-    after = converge("bucket", desired)["bucket"]
+    after = converge("bucket", {**desired, **shared})["bucket"]
     assert after["tags"] == {"theirs": "1", "ours": "2"}
     assert theirs[0] in after["lifecycle"] and len(after["lifecycle"]) == 2
-    after = converge(
-        "bucket", {**desired, "tags_authoritative": True, "lifecycle_authoritative": True}
-    )["bucket"]
+    result = converge("bucket", desired)
+    assert result["removed_entries"] == {"tags": ["theirs"], "lifecycle": [theirs[0]["id"]]}
+    after = result["bucket"]
     assert after["tags"] == {"ours": "2"} and [rule["id"] for rule in after["lifecycle"]] == [
         "ours"
     ]

@@ -227,9 +227,16 @@ def begin(server, manifest: dict[str, Any], **more: Any) -> subprocess.Popen[str
 def test_two_concurrent_apply_runs_both_succeed(run, server):
     """The two runs apply manifests that manage different settings of the same buckets."""
     one = wide(server, 30)
+    for entry in one["buckets"]:
+        entry["tags_authoritative"] = False
     two = {
         "buckets": [
-            {"name": entry["name"], "tags": {"second": "run"}, "quota": "1GiB"}
+            {
+                "name": entry["name"],
+                "tags": {"second": "run"},
+                "tags_authoritative": False,
+                "quota": "1GiB",
+            }
             for entry in one["buckets"]
         ]
     }

@@ -150,13 +150,14 @@ def test_concurrent_tasks_that_add_to_the_same_resource_lose_no_update(
 ):
     module, addition, question, found = ADDED[what]
     name = server.new(module)
+    shared = {"name": name, **{f"{option}_authoritative": False for option in question}}
     if there:
         run(module, {"name": name})
-    done = together(server, module, [{"name": name, **addition(host)} for host in HOSTS], places)
+    done = together(server, module, [{**shared, **addition(host)} for host in HOSTS], places)
     assert not [result["msg"] for result in done if result.get("failed")] and all(
         result["changed"] for result in done
     )
-    assert found(run(module, {"name": name, **question})[module]) == HOSTS
+    assert found(run(module, {**shared, **question})[module]) == HOSTS
 
 
 def test_concurrent_changes_to_different_bucket_settings_are_all_kept(run, server, places):

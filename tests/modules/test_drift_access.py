@@ -24,12 +24,12 @@ MANIFEST = {
     "policy_attachments": [{"entity": "group:staff", "policies": ["readonly"]}],
 }
 FILES = {"manifest.yml": {"minio_configure_manifest": MANIFEST}}
+# Extra entries of the manifest's lists are drift. UNLISTED is what a run leaves.
+DRIFT = {"user billing": ("policies", "consoleAdmin"), "group staff": ("members", "stranger")}
 UNLISTED = {
-    "user billing": "policies: consoleAdmin",
     "user prometheus": "policies: readwrite",
     "user stranger": "exists; policies: consoleAdmin",
     "group admins": "exists; policies: consoleAdmin; members: billing",
-    "group staff": "members: stranger",
     "service_account their-key": "a key of stranger",
     "policy readonly": "the manifest attaches it, but does not define its statements",
     "bucket reports": "anonymous access: custom",
@@ -89,7 +89,7 @@ def configure(server, folder, files, *options, name="configure.yml"):
 @pytest.mark.parametrize(
     ("settings", "status", "table"),
     [
-        ({}, 0, "unlisted"),
+        ({}, 2, "unlisted"),
         pytest.param({"minio_configure_unlisted": "drift"}, 2, "drift", marks=pytest.mark.nightly),
         # The bucket has an object, so its removal fails the task.
         ({"minio_configure_prune": ["buckets", "users"]}, 1, "unlisted"),
@@ -102,10 +102,17 @@ def test_drift_report_lists_all_access_that_the_manifest_lacks(
         server, tmp_path, FILES | {"main.yml": settings}, "--check", "--diff", name="drift.yml"
     )
     assert done.returncode == status, done.stdout + done.stderr
-    entries = json.loads((tmp_path / "drift.json").read_text())[table]
-    assert {
-        one["object"]: one["differences"]["not in the manifest"]["before"] for one in entries
-    } == UNLISTED
+    report = json.loads((tmp_path / "drift.json").read_text())
+    drift = {one["object"]: one["differences"] for one in report["drift"]}
+    for name, (option, entry) in DRIFT.items():
+        assert {*drift[name][option]["before"]} - {*drift[name][option]["after"]} == {entry}
+        assert f"Would remove from the {option} of {name}: {entry}\n" in done.stdout
+    found = {one["object"]: one["differences"].get("not in the manifest") for one in report[table]}
+    # A prune of users takes the stranger and its key.
+    pruned = {"user stranger", "service_account their-key"} if status == 1 else set()
+    assert {name: seen["before"] for name, seen in found.items() if seen} == {
+        name: access for name, access in UNLISTED.items() if name not in pruned
+    }
     assert "| user stranger |" in done.stdout and "# Drift: none\n" not in done.stdout
 
 

@@ -25,7 +25,7 @@ GROUPS: list[dict[str, Any]] = [
         "policies": [],
         "policies_authoritative": True,
     },
-    {"members": ["ann"], "status": "disabled"},
+    {"members": ["ann"], "members_authoritative": False, "status": "disabled"},
     {
         "members": ["ben", "cem"],
         "members_authoritative": True,
@@ -36,7 +36,7 @@ GROUPS: list[dict[str, Any]] = [
 ]
 ATTACHMENTS: list[dict[str, Any]] = [
     {"policies": ["readonly"], "authoritative": True},
-    {"policies": ["readwrite", "writeonly"]},
+    {"policies": ["readwrite", "writeonly"], "authoritative": False},
     {"policies": [], "authoritative": True},
     {"state": "absent", "policies": ["readonly", "diagnostics"]},
     {"state": "absent"},
@@ -68,19 +68,12 @@ def test_iam_group_reaches_the_desired_state_from_any_initial_state(
     name = server.new("group")
     before = run("group", {"name": name, **GROUPS[first]})["group"]
     desired = GROUPS[second]
-    stays_disabled = (
-        before.get("status") == "disabled" and desired.get("status", "disabled") == "disabled"
-    )
-    if stays_disabled and "policies" in desired:
-        assert (
-            "cannot change the policies of a disabled group"
-            in run("group", {"name": name, **desired})["msg"]
-        )
-        return
     assert converge("group", {"name": name, **desired})["changed"] is True
     shown = group_of(server, name)
     expected = set(desired.get("members", [])) | (
-        set() if desired.get("members_authoritative") else set(before.get("members", []))
+        set()
+        if "members" in desired and desired.get("members_authoritative", True)
+        else set(before.get("members", []))
     )
     assert set(shown["members"]) == expected and shown["status"] == desired.get(
         "status", before.get("status")
@@ -126,16 +119,17 @@ def test_disabled_group_keeps_its_policies_although_minio_does_not_report_them(
         is False
     )
     converge("group", {"name": name, "policies": ["readwrite"], "status": "enabled"})
-    assert sorted(group_of(server, name)["policy"].split(",")) == ["readonly", "readwrite"]
+    assert sorted(group_of(server, name)["policy"].split(",")) == ["readwrite"]
 
 
-def test_unlisted_group_members_and_policies_are_removed_only_in_authoritative_mode(
+def test_unlisted_group_members_and_policies_are_removed_unless_the_list_is_shared(
     converge, server, people
 ):
     name = server.new("group")
     server.mc("admin", "group", "add", "s3", name, "ann")
     server.mc("admin", "policy", "attach", "s3", "diagnostics", "--group", name)
-    result = converge("group", {"name": name, "members": ["ben"], "policies": ["readonly"]})
+    shared = {"name": name, "members_authoritative": False, "policies_authoritative": False}
+    result = converge("group", {**shared, "members": ["ben"], "policies": ["readonly"]})
     assert result["group"] == {
         "name": name,
         "members": ["ann", "ben"],
@@ -152,6 +146,10 @@ def test_unlisted_group_members_and_policies_are_removed_only_in_authoritative_m
         },
     )
     assert result["group"] == {"name": name, "members": ["ben"], "policies": []}
+    assert result["removed_entries"] == {
+        "members": ["ann"],
+        "policies": ["diagnostics", "readonly"],
+    }
 
 
 def test_group_members_get_the_groups_permissions(run, server, people):
@@ -256,17 +254,20 @@ def test_policy_attachment_reaches_the_desired_state_from_any_initial_state(
     result = converge("policy_attachment", {**entity, **desired})
     if desired.get("state") != "absent":
         expected = set(desired["policies"]) | (
-            set() if desired.get("authoritative") else set(there)
+            set() if desired.get("authoritative", True) else set(there)
         )
         assert set(result["policy_attachment"]["policies"]) == expected
     else:
         assert result["policy_attachment"] == {}
 
 
-def test_attaching_a_policy_keeps_other_policies_that_are_already_attached(converge, run, server):
+def test_shared_attachment_keeps_other_policies_that_are_already_attached(converge, run, server):
     name = server.new("user")
     run("user", {"name": name, "user_secret_key": SECRET, "policies": ["diagnostics"]})
-    converge("policy_attachment", {"entity": f"user:{name}", "policies": ["readonly", "writeonly"]})
+    converge(
+        "policy_attachment",
+        {"entity": f"user:{name}", "policies": ["readonly", "writeonly"], "authoritative": False},
+    )
     converge(
         "policy_attachment", {"entity": f"user:{name}", "policies": ["readonly"], "state": "absent"}
     )
@@ -298,11 +299,7 @@ def test_error_for_an_invalid_policy_attachment_names_the_user_or_group_and_the_
     for params, words in (
         ({"entity": "user:nobody", "policies": ["readonly"]}, "user nobody does not exist"),
         ({"entity": "group:nothing", "policies": ["readonly"]}, "group nothing does not exist"),
-        ({"entity": f"user:{disabled}", "policies": ["nope"]}, "disabled user"),
-        (
-            {"entity": f"user:{disabled}", "policies": ["readonly"], "state": "absent"},
-            "disabled user",
-        ),
+        ({"entity": f"user:{disabled}", "policies": ["nope"]}, "policy nope does not exist"),
         (
             {"entity": "nobody", "policies": ["readonly"]},
             "one of the forms user:NAME, group:NAME",
@@ -424,7 +421,7 @@ def test_random_task_sequence_changes_only_the_requested_policy_attachments(
         ).partition(":")[2]
         named, only = (
             set(desired.get("policies", [])),
-            desired.get("authoritative") or desired.get("policies_authoritative"),
+            desired.get("authoritative", desired.get("policies_authoritative", True)),
         )
         if module == "group" and desired.get("state") == "absent":
             model.pop(holder, None)

@@ -277,20 +277,17 @@ def test_iam_user_reaches_the_desired_state_from_any_initial_state(converge, run
         )
 
 
-def test_policies_of_a_disabled_user_cannot_be_changed(converge, run, server):
-    """MinIO rejects policy changes for a disabled user. The module must fail instead of enabling the user temporarily."""
+def test_policies_of_a_disabled_user_change_without_enabling_it(converge, run, server):
     name = server.new("user")
-    run(
-        "user",
-        {"name": name, "user_secret_key": SECRET, "policies": ["readonly"], "status": "disabled"},
-    )
-    for check in (True, False):
-        result = run("user", {"name": name, "policies": ["readwrite"]}, check=check)
-        assert result["failed"] and "cannot change the policies of a disabled user" in result["msg"]
-    assert (
-        converge("user", {"name": name, "policies": ["readwrite"], "status": "enabled"})["changed"]
-        is True
-    )
+    disabled = {"name": name, "user_secret_key": SECRET, "status": "disabled"}
+    run("user", {**disabled, "policies": ["consoleAdmin"]})
+    before = len(server.wire.writes)
+    converge("user", {"name": name, "policies": ["readonly", "writeonly"]})
+    gone = {"entity": f"user:{name}", "policies": ["writeonly"], "state": "absent"}
+    converge("policy_attachment", gone)
+    shown = server.mc("admin", "user", "info", "s3", name)
+    assert (shown["policyName"], shown["userStatus"]) == ("readonly", "disabled")
+    assert all("import-iam" in str(write) for write in server.wire.writes[before:])
 
 
 @pytest.mark.parametrize("number", range(len(USERS)))
@@ -504,7 +501,7 @@ def test_check_mode_predicts_tasks_that_depend_on_earlier_tasks(run, server, mon
     [
         ("users", {"status": "disabled"}, True),
         ("users", {"state": "absent"}, False),
-        ("policy_attachments", {"policies": ["readwrite"]}, True),
+        ("policy_attachments", {"policies": ["readwrite"], "authoritative": False}, True),
         ("policy_attachments", {"policies": ["readwrite"], "authoritative": True}, False),
         ("policy_attachments", {"policies": ["readonly"], "state": "absent"}, True),
         ("policy_attachments", {"state": "absent"}, False),

@@ -24,7 +24,7 @@ READERS = "cn=readers,ou=groups,dc=example,dc=com"
 READ = {"Statement": {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::a/*"}}
 ATTACHMENTS: list[dict[str, Any]] = [
     {"policies": ["readonly"], "authoritative": True},
-    {"policies": ["readwrite", "writeonly"]},
+    {"policies": ["readwrite", "writeonly"], "authoritative": False},
     {"state": "absent", "policies": ["readonly", "diagnostics"]},
 ]
 
@@ -99,7 +99,7 @@ def test_ldap_policy_attachment_reaches_the_desired_state_from_any_initial_state
         assert mapped(server, kind, name) == set(there) - set(desired["policies"])
     else:
         assert mapped(server, kind, name) == set(desired["policies"]) | (
-            set() if desired.get("authoritative") else set(there)
+            set() if desired.get("authoritative", True) else set(there)
         )
 
 
@@ -143,7 +143,10 @@ def test_export_and_prune_handle_ldap_group_names_with_special_characters(run, s
         kinds = ["policies", "policy_attachments"]
         options = {"prune": kinds, "prune_empty": kinds, "prune_keep": list(keep)}
         manifest = {"policy_attachments": attachments}
-        done = changes(run("apply", {"manifest": manifest, **options}, check=check))
+        result = run("apply", {"manifest": manifest, **options}, check=check)
+        # It fails while an attachment needs the unlisted policy.
+        assert not result["counts"]["failed"], result["msg"]
+        done = changes({"results": result["results"]})
         ours = {policy.lower(), *(entry["entity"].lower() for entry in entries)}
         return [action for action, name in done if name.lower() in ours]
 
@@ -176,7 +179,7 @@ def test_prune_keeps_the_policy_of_a_listed_user_when_ldap_is_enabled(run, serve
     manifest = {"users": [{"name": "built", "secret_key": SECRET, "policies": [policy]}]}
     prune = dict.fromkeys(("prune", "prune_empty"), ["policies"])
     result = run("apply", {"manifest": manifest, **prune}, check=True)
-    assert ("removed", policy) not in changes(result)
+    assert f"policy {policy} (service_account built needs it)" in result["msg"]
 
 
 def test_attaching_a_policy_to_an_unknown_ldap_user_or_group_fails(run):

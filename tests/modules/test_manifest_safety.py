@@ -101,7 +101,10 @@ def test_notification_rule_waits_for_a_restart_but_other_bucket_settings_apply_a
         config = {"name": f"notify_webhook:{target}", "settings": {"endpoint": webhook.url}}
         bucket = {"name": "inbox", "tags": {"target": target}, "notification": [rule]}
         desired = {"manifest": {"config": [config, *gone], "buckets": [bucket]}}
-        *_targets, inbox = converge("apply", desired)["results"]
+        predicted = run("apply", desired, check=True)
+        assert [one["arn"] for one in predicted["diff"][-1]["after"]["notification"]] == [arn]
+        assert predicted["results"][-1]["restart_needed"] and not predicted.get("failed")
+        *_targets, inbox = run("apply", desired)["results"]
         assert inbox["changed"] and inbox["restart_needed"]
         assert server.boto3().get_bucket_tagging(Bucket="inbox")["TagSet"][0]["Value"] == target
         server.restart()

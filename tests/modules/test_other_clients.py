@@ -214,9 +214,8 @@ def test_notification_rule_without_an_id_is_matched_by_its_content(converge, run
         "bucket",
         {"name": name, "notification": [{**desired, "id": ""}], "notification_authoritative": True},
     )
-    after = converge("bucket", {"name": name, "notification": [{**desired, "prefix": "out/"}]})[
-        "bucket"
-    ]["notification"]
+    added = {"notification": [{**desired, "prefix": "out/"}], "notification_authoritative": False}
+    after = converge("bucket", {"name": name, **added})["bucket"]["notification"]
     assert [(rule["id"], rule["prefix"]) for rule in after] == [("", "in/"), ("pdf", "out/")]
     listed = server.boto3().get_bucket_notification_configuration(Bucket=name)[
         "QueueConfigurations"
@@ -576,7 +575,8 @@ def test_unmanaged_lifecycle_rules_are_preserved_when_a_rule_is_added(run, serve
     ]
     s3.put_bucket_lifecycle_configuration(Bucket=name, LifecycleConfiguration={"Rules": theirs})
     there = s3.get_bucket_lifecycle_configuration(Bucket=name)["Rules"]
-    run("bucket", {"name": name, "lifecycle": [{"id": "ours", "expire_days": 1}]})
+    ours = [{"id": "ours", "expire_days": 1}]
+    run("bucket", {"name": name, "lifecycle": ours, "lifecycle_authoritative": False})
     now = s3.get_bucket_lifecycle_configuration(Bucket=name)["Rules"]
     assert [rule for rule in now if rule["ID"] != "ours"] == sorted(
         there, key=lambda rule: rule["ID"]

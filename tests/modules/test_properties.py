@@ -115,12 +115,12 @@ def expected(before, desired):
         after["versioning"] = desired["versioning"]
     if "tags" in desired:
         after["tags"] = {
-            **({} if desired.get("tags_authoritative") else before["tags"]),
+            **({} if desired.get("tags_authoritative", True) else before["tags"]),
             **desired["tags"],
         }
     for facet in ("lifecycle", "notification"):
         if facet in desired:
-            kept = {} if desired.get(f"{facet}_authoritative") else before[facet]
+            kept = {} if desired.get(f"{facet}_authoritative", True) else before[facet]
             after[facet] = {**kept, **{rule["id"]: brief(rule) for rule in desired[facet]}}
     for facet in ("access", "encryption", "default_retention"):
         if facet in desired:

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.collection.modules import execute
+from tests.support.collection.modules import execute, without_requests
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.server import running
 
@@ -64,6 +64,14 @@ def kept(result: dict[str, Any]) -> dict[str, str]:
     return {f"{entry['kind']} {entry['name']}": entry["reason"] for entry in result["kept"]}
 
 
+def prune(run, options: dict[str, Any]) -> dict[str, Any]:
+    """Run a prune that must keep something. Check mode and the real run fail alike, and name it."""
+    predicted, real = run("apply", options, check=True), run("apply", options)
+    assert without_requests(predicted) == without_requests(real) and real["failed"]
+    assert all(f"{name} ({reason})" in real["msg"] for name, reason in kept(real).items())
+    return real
+
+
 def there(run) -> dict[str, list[str]]:
     return {
         key: [entry.get("name") or entry.get("access_key") for entry in entries]
@@ -100,16 +108,21 @@ MANIFEST = {
     "users": [user("ours", policies=["of-manifest"])],
     "groups": [{"name": "team", "members": ["member"]}],
 }
+UNUSED = {
+    "policy stray",
+    "user stray",
+    "user parent",
+    "policy of-user",
+    "service_account of-parent",
+}
 
 
-def test_prune_removes_only_the_selected_resource_types(converge, run):
+def test_prune_removes_only_the_selected_resource_types(run):
     run("apply", {"manifest": STRANGERS})
-    result = converge("apply", {"manifest": MANIFEST, "prune": ["policies", "users"]})
-    assert removed(result) == {"policy stray", "user stray"}
+    result = prune(run, {"manifest": MANIFEST, "prune": ["policies", "users"]})
+    assert removed(result) == UNUSED
     assert kept(result) == {
-        "user parent": "service_account of-parent needs it",
         "user member": "group team needs it",
-        "policy of-user": "user parent needs it",
         "policy of-group": "group crew needs it",
         "policy of-manifest": "user ours needs it",
     }
@@ -117,23 +130,28 @@ def test_prune_removes_only_the_selected_resource_types(converge, run):
         result
     )
     assert there(run) == {
-        "policies": ["listed", "of-group", "of-manifest", "of-user"],
-        "users": ["member", "ours", "parent"],
+        "policies": ["listed", "of-group", "of-manifest"],
+        "users": ["member", "ours"],
         "groups": ["crew", "team"],
-        "service_accounts": ["of-parent"],
         "buckets": ["somebody-elses"],
     }
 
 
 @pytest.mark.nightly
-def test_user_excluded_from_pruning_is_kept_with_its_policies(converge, run):
+def test_user_excluded_from_pruning_is_kept_with_its_policies(run):
     run("apply", {"manifest": STRANGERS})
-    desired = {"manifest": MANIFEST, "prune": ["policies", "users"], "prune_keep": ["stray"]}
-    assert removed(converge("apply", desired)) == set()
+    desired = {
+        "manifest": MANIFEST,
+        "prune": ["policies", "users"],
+        "prune_keep": ["stray", "of-parent"],
+    }
+    result = prune(run, desired)
+    assert removed(result) == set() and "user stray" not in kept(result)
+    assert kept(result)["user parent"] == "service_account of-parent needs it"
 
 
 @pytest.mark.nightly
-def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(converge, run, server):
+def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(run, server):
     run("apply", {"manifest": STRANGERS})
     manifest = {
         **MANIFEST,
@@ -141,8 +159,8 @@ def test_pruning_iam_keeps_everything_that_the_manifest_lists_or_depends_on(conv
             {"entity": "user:parent", "policies": ["readonly"], "authoritative": True}
         ],
     }
-    result = converge(
-        "apply", {"manifest": manifest, "prune": IDENTITIES, "prune_empty": ["service_accounts"]}
+    result = prune(
+        run, {"manifest": manifest, "prune": IDENTITIES, "prune_empty": ["service_accounts"]}
     )
     assert removed(result) == {
         "policy stray",
@@ -216,7 +234,7 @@ def test_prune_keeps_the_calling_account_and_its_permissions(run, server, by):
         set(),
     ):
         result = run("apply", params)
-        assert not result.get("failed") and removed(result) == expected
+        assert result["failed"] and removed(result) == expected
         assert set(kept(result)) == {"user operator", "group operators", "policy operate"} | (
             {"service_account of-operator"} if by == "service_account" else set()
         )
@@ -275,7 +293,7 @@ def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server
     rule = {"lifecycle": [{"id": "move", "transition_days": 30, "transition_tier": "USED"}]}
     run("apply", {"manifest": {"tiers": tiers, "buckets": [{"name": "user-of-it", **rule}]}})
     desired = {"manifest": {"tiers": tiers[:1]}, "prune": ["tiers"]}
-    result = converge("apply", desired)
+    result = prune(run, desired)
     assert removed(result) == {"tier STRAY"} and kept(result) == {
         "tier USED": "bucket user-of-it needs it"
     }
@@ -286,15 +304,24 @@ def test_tier_is_not_pruned_while_a_lifecycle_rule_uses_it(converge, run, server
 
 
 @pytest.mark.nightly
-def test_prune_works_when_resources_are_read_one_by_one_instead_of_in_bulk(converge, run):
+def test_prune_works_when_resources_are_read_one_by_one_instead_of_in_bulk(run):
     run("apply", {"manifest": STRANGERS})
-    result = converge(
-        "apply", {"manifest": MANIFEST, "prune": ["policies", "users"], "observe": "single"}
-    )
-    assert (
-        removed(result) == {"policy stray", "user stray"}
-        and result["observation"]["identities"] == "single_reads"
-    )
+    result = prune(run, {"manifest": MANIFEST, "prune": ["policies", "users"], "observe": "single"})
+    assert removed(result) == UNUSED and result["observation"]["identities"] == "single_reads"
+
+
+@pytest.mark.parametrize("check", [True, False])
+def test_pruning_more_policies_sends_no_more_queries(run, check):
+    reads = []
+    for count in (4, 20):
+        policies = [{"name": f"p{number}", "policy": READ} for number in range(count)]
+        run("apply", {"manifest": {"policies": policies}})
+        result = run(
+            "apply", {"manifest": {"policies": policies[:1]}, "prune": ["policies"]}, check
+        )
+        assert len(removed(result)) == count - 1
+        reads.append(result["requests"]["reads"])
+    assert reads[0] == reads[1]
 
 
 def test_pruning_users_needs_confirmation_if_the_manifest_lists_no_users(run, server):

@@ -327,7 +327,7 @@ def test_replication_rule_in_the_legacy_format_is_converted(converge, run, serve
     assert (now["Role"], now["Rules"][1]["Destination"]) == ("", rule["Destination"])
 
 
-def test_replication_rule_that_the_task_does_not_list_is_kept_by_default(
+def test_replication_rule_that_the_task_does_not_list_is_kept_in_a_shared_list(
     converge, run, server, second, located
 ):
     name, s3 = server.new("replicated"), server.boto3()
@@ -349,7 +349,13 @@ def test_replication_rule_that_the_task_does_not_list_is_kept_by_default(
     there = s3.get_bucket_replication(Bucket=name)["ReplicationConfiguration"]["Rules"][1]
     result = converge(
         "bucket",
-        located({"name": name, "replication": [{**RULE, "priority": 4, "target": to("one")}]}),
+        located(
+            {
+                "name": name,
+                "replication": [{**RULE, "priority": 4, "target": to("one")}],
+                "replication_authoritative": False,
+            }
+        ),
     )
     assert there in s3.get_bucket_replication(Bucket=name)["ReplicationConfiguration"]["Rules"]
     assert (

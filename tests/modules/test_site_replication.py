@@ -32,6 +32,9 @@ pytestmark = pytest.mark.nightly
 
 NAMES = ("berlin", "paris", "rome")
 
+# The start of a task that names some sites, and leaves the others alone.
+BERLIN_SHARED = {"name": "berlin", "sites_authoritative": False}
+
 
 @pytest.fixture(scope="module")
 def clusters(tmp_path_factory):
@@ -153,7 +156,7 @@ def test_site_replication_module_adds_and_removes_sites(sites):
     }
 
     reduced = converge(
-        "site_replication", {"name": "berlin", "sites": [{"name": "rome", "state": "absent"}]}
+        "site_replication", {**BERLIN_SHARED, "sites": [{"name": "rome", "state": "absent"}]}
     )
     assert (
         reduced["changed"] is True
@@ -235,7 +238,7 @@ def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, mon
     )
     # A site that is already replicated can be listed by name alone, because its credentials are needed only to add it.
     assert (
-        converge("site_replication", {"name": "berlin", "sites": [{"name": "paris"}]})["changed"]
+        converge("site_replication", {**BERLIN_SHARED, "sites": [{"name": "paris"}]})["changed"]
         is False
     )
 
@@ -246,17 +249,17 @@ def test_module_takes_over_site_replication_that_the_mc_client_set_up(sites, mon
     moved = sites["paris"].url.replace("127.0.0.1", "localhost")
     assert (
         converge(
-            "site_replication", {"name": "berlin", "sites": [{"name": "paris", "endpoint": moved}]}
+            "site_replication", {**BERLIN_SHARED, "sites": [{"name": "paris", "endpoint": moved}]}
         )["changed"]
         is True
     )
     assert told(sites["berlin"])["paris"] == moved
 
 
-def test_unlisted_sites_are_removed_from_replication_in_authoritative_mode(sites):
+def test_unlisted_sites_are_removed_from_replication(sites):
     converge = converger(runner(sites["berlin"]))
     converge("site_replication", desired(sites, "berlin", "paris"))
-    converge("site_replication", desired(sites, "berlin", "rome", sites_authoritative=True))
+    converge("site_replication", desired(sites, "berlin", "rome"))
     assert set(told(sites["berlin"])) == {"berlin", "rome"} and told(sites["paris"]) == {}
 
 
@@ -405,7 +408,7 @@ def test_replicated_site_cannot_be_added_to_a_second_site_replication_setup(site
     )
     both = {"name": "rome", "sites": [site(sites, "rome"), site(sites, "paris")]}
     assert "is already part of a site replication" in rome("site_replication", both)["msg"]
-    without = {"name": "berlin", "sites": [{"name": "paris", "state": "absent"}]}
+    without = {**BERLIN_SHARED, "sites": [{"name": "paris", "state": "absent"}]}
     assert "at least two sites" in runner(sites["berlin"])("site_replication", without)["msg"]
 
 

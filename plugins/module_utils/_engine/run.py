@@ -17,6 +17,7 @@ from .._api.client import Client, Connection
 from .._api.connection import CONNECTION, arguments
 from .._api.errors import Problem
 from .canonical import digits, passwords
+from .lists import removed_entries
 from .model import Outcome, Wanted
 from .plan import plan, want
 from .resource import Resource
@@ -107,10 +108,21 @@ def warn_of_values(module: AnsibleModule, desired: Sequence[Wanted]) -> None:
         )
 
 
-def run(resource: Resource, confirm: Callable[[Client, list[Outcome]], str] | None = None) -> None:
+def _remove(client: Client, wanted: Wanted) -> None:
+    observed = observe(client, wanted)
+    observed, planned = write(client, wanted, observed, plan(wanted, observed))
+    verify(client, client, wanted, observed, planned)
+
+
+def run(
+    resource: Resource,
+    confirm: Callable[[Client, list[Outcome]], str] | None = None,
+    leftovers: Callable[[Client, list[Outcome]], list[Wanted]] | None = None,
+) -> None:
     """Run the Ansible module for a resource type, such as bucket: read, plan, write, verify.
 
     confirm: returns an error for a change that was made, or "".
+    leftovers: returns the removals of other objects that the planned change makes useless.
     """
     read = partial(understood, resource, renamed=True)
     module = start(resource.spec(renamed=True), kind=Module, read=read)
@@ -127,6 +139,7 @@ def run(resource: Resource, confirm: Callable[[Client, list[Outcome]], str] | No
         observed = observe(client, wanted)
         planned = plan(wanted, observed)
         obstacle = missing_reference(client, wanted, planned, set())
+        useless = leftovers(client, [Outcome(wanted, planned, None, observed)]) if leftovers else []
         if module.check_mode:
             obstacle = obstacle or blocked_removal(client, wanted, planned)
             if obstacle:
@@ -141,17 +154,24 @@ def run(resource: Resource, confirm: Callable[[Client, list[Outcome]], str] | No
             if planned.changed:
                 settle([wanted])
                 planned = verify(client, client, wanted, observed, planned)
+        for removal in () if module.check_mode else useless:
+            _remove(client, removal)
         notes = resource.notes(client, wanted, observed, planned)
     except Problem as problem:
         module.fail_json(msg=str(problem))
     outcome = Outcome(wanted, planned)
     failure = confirm(client, [outcome]) if confirm and not module.check_mode else ""
     result: dict[str, Any] = {
-        "changed": planned.changed,
+        "changed": planned.changed or bool(useless),
         resource.kind: outcome.value,
         "requests": client.requests,
         **notes,
     }
+    entries = removed_entries(planned)
+    if useless:
+        entries["policies"] = sorted({*entries.get("policies", ()), *(one.name for one in useless)})
+    if entries:
+        result["removed_entries"] = entries
     if module._diff:
         result["diff"] = outcome.diff
     if failure:

@@ -13,13 +13,13 @@ import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import Any, Callable
+from typing import Any, Callable, cast
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Problem, Unreachable
-from .._engine.dn import comparable
+from .._api.errors import NotPossible, Problem, Rejected, Unreachable
+from .._engine.lists import removed_entries
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
@@ -27,12 +27,15 @@ from .._engine.run import Module, connect, start, warn_of_values
 from .._engine.source import Source
 from .._engine.validation import from_json
 from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
-from .._resources import revocations
+from .._resources import generated, revocations
+from .._resources.bucket.resource import BUCKET
 from .._resources.iam import IDENTITIES
+from .._resources.policy import POLICY
+from . import grants
 from .directory import guard_switch, postpone, translate
 from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
-from .restart import hold_back
+from .restart import awaited, hold_back, waiting_for
 from .snapshot import Snapshot
 from .unlisted import Unlisted
 
@@ -83,19 +86,27 @@ def reconcile(
             # list() waits for all threads to finish.
             list(threads.map(function, some))
 
+        def remove(unlisted: Iterable[Wanted]) -> None:
+            removals = [Outcome(wanted, NOTHING) for wanted in unlisted]
+            each(partial(_plan, source), removals)
+            outcomes.extend(removals)
+
         source = survey(client, desired, how, pruning.kinds if pruning else ())
         outcomes = [Outcome(wanted, NOTHING) for wanted in desired]
         translate(source, outcomes)
         progress.begin("read", len(outcomes))
         each(progress.counted(partial(_plan, source)), outcomes)
-        waiting = hold_back(source, outcomes)
+        targets = awaited(source, outcomes)
+        waiting = waiting_for(targets, outcomes)
+        # Check mode shows the rules that are written after the restart.
+        if not check_mode:
+            hold_back(waiting)
+        keep = pruning.keep if pruning else ()
         if pruning and pruning.kinds:
-            unlisted = pruning.unlisted(source, client, outcomes, threads.map)
-            removals = [Outcome(wanted, NOTHING) for wanted in unlisted]
-            each(partial(_plan, source), removals)
-            outcomes += removals
-        guard_switch(source, outcomes, pruning.keep if pruning else ())
-        promised = {
+            remove(pruning.unlisted(source, client, outcomes, threads.map))
+        remove(one for one in generated.leftovers(source, outcomes) if one.name not in keep)
+        guard_switch(source, outcomes, keep)
+        promised = targets | {
             (outcome.wanted.resource.kind, outcome.wanted.name)
             for outcome in outcomes
             if outcome.wanted.present
@@ -108,7 +119,9 @@ def reconcile(
             return outcomes, source
         progress.begin("written", sum(map(_is_due, outcomes)))
         for due in _rounds(outcomes):
-            each(progress.counted(partial(_write, client)), due)
+            # A policy is read again before its removal, with its holders. One survey serves all.
+            policies = survey(client, [one.wanted for one in due if _removes_policy(one)], how)
+            each(progress.counted(partial(_write, client, policies)), due)
             written = [outcome for outcome in due if _is_due(outcome)]
             settle(outcome.wanted for outcome in written)
             now = survey(client, [outcome.wanted for outcome in written], how)
@@ -178,16 +191,7 @@ def _check_references(source: Source, promised: set[tuple[str, str]], outcome: O
 def _check_removals(source: Source, outcomes: Sequence[Outcome]) -> None:
     """In check mode, report the removals that would fail, such as a policy still attached."""
     due = [outcome for outcome in outcomes if _is_due(outcome)]
-    # For each policy, the users and groups from which a real run detaches it first.
-    detached: dict[str, set[str]] = {}
-    for outcome in due:
-        kind, name = outcome.wanted.resource.kind, outcome.wanted.name
-        # An attachment's name already has the form "user:alice".
-        holder = comparable(name) if kind == "policy_attachment" else f"{kind}:{name}"
-        before = outcome.observed.values.get("policies", ()) if outcome.observed else ()
-        after = outcome.plan.after.get("policies", before) if outcome.plan.after else ()
-        for policy in set(before) - set(after):
-            detached.setdefault(policy, set()).add(holder)
+    detached = generated.detached(due)
     for outcome in due:
         released = detached.get(outcome.wanted.name, ())
         _stop_if(outcome, partial(blocked_removal, source, outcome.wanted, outcome.plan, released))
@@ -204,10 +208,16 @@ def _stop_if(outcome: Outcome, obstacle: Callable[[], Problem | None]) -> None:
         outcome.plan, outcome.error = Plan(before, before), problem
 
 
-def _write(client: Client, outcome: Outcome) -> None:
+def _removes_policy(outcome: Outcome) -> bool:
+    return outcome.wanted.resource is POLICY and not outcome.wanted.present
+
+
+def _write(client: Client, policies: Snapshot, outcome: Outcome) -> None:
+    # A Snapshot passes writes on to its client.
+    writer = cast(Client, policies) if _removes_policy(outcome) else client
     try:
         outcome.observed, outcome.plan = write(
-            client, outcome.wanted, outcome.observed, outcome.plan
+            writer, outcome.wanted, outcome.observed, outcome.plan
         )
     except Problem as problem:
         _fail(client, outcome, problem)
@@ -340,6 +350,8 @@ def run() -> None:
             if audits:
                 everything = survey(client, (), params["observe"], PRUNABLE)
                 unlisted = list(Unlisted(everything, outcomes, pruning.keep))
+        for warning in _unknown_buckets(params["manifest"], source, outcomes):
+            module.warn(warning)
     except Problem as problem:
         module.fail_json(msg=str(problem))
     unconfirmed = (
@@ -366,6 +378,7 @@ def run() -> None:
     failed = [str(outcome.error) for outcome in outcomes if outcome.error]
     errors = [
         f"{len(failed)} of {len(outcomes)} objects failed: {'; '.join(failed)}" if failed else "",
+        pruning.failure,
         unconfirmed,
     ]
     if message := ". ".join(filter(None, errors)):
@@ -381,6 +394,24 @@ def _desired(params: dict[str, Any]) -> list[Wanted]:
         # an unset manifest means that neither option was given.
         raise NotPossible("either manifest or manifest_file is required")
     return desired_state(params["manifest"])
+
+
+def _unknown_buckets(
+    manifest: Mapping[str, Any], source: Source | None, outcomes: Sequence[Outcome]
+) -> list[str]:
+    """Return a warning for each grant on a bucket that does not exist after the run."""
+    places = grants.granted(manifest)
+    planned = {
+        outcome.wanted.name: outcome.wanted.present or bool(outcome.error)
+        for outcome in outcomes
+        if outcome.wanted.resource is BUCKET
+    }
+    try:
+        there = BUCKET.names(source) if source and not all(map(planned.get, places)) else []
+    except Rejected:
+        # An account may manage users without the permission to list buckets.
+        return []
+    return grants.unknown(places, {name for name in (*there, *planned) if planned.get(name, True)})
 
 
 def _narrow_secrets(module: AnsibleModule, shown: Any) -> None:
@@ -435,6 +466,8 @@ def _entry(outcome: Outcome) -> dict[str, Any]:
         "changed": outcome.plan.changed,
         **outcome.notes,
     }
+    if entries := removed_entries(outcome.plan):
+        entry["removed_entries"] = entries
     if wanted.options.get("pruned"):
         entry["pruned"] = True
     if outcome.error:

@@ -17,6 +17,7 @@ from typing import Any
 
 from .._api.errors import NotPossible, Problem, Rejected
 from .._engine import canonical, dn
+from .._engine.lists import is_whole
 from .._engine.model import Outcome, Plan, Wanted, everything_of
 from .._engine.plan import plan, want
 from .._engine.resource import Resource
@@ -132,7 +133,9 @@ def _spelt_twice(desired: Sequence[Wanted]) -> list[str]:
     seen: dict[str, Wanted] = {}
     for wanted in (wanted for wanted in desired if wanted.resource is POLICY_ATTACHMENT):
         first = seen.setdefault(dn.comparable(wanted.name), wanted)
-        detaches = any(not one.present or one.options["authoritative"] for one in (first, wanted))
+        detaches = any(
+            not one.present or is_whole(one.options, "authoritative") for one in (first, wanted)
+        )
         if first.name != wanted.name and detaches:
             problems.append(
                 f"{wanted.subject}: same DN as {first.name}, spelled differently: merge the two "
@@ -226,7 +229,8 @@ def _access_key(
     """
     entry: dict[str, Any] = {"access_key": wanted.name, "secret_key": wanted.secret}
     if not wanted.present:
-        return want(SERVICE_ACCOUNT, {**entry, "state": "absent"})
+        key = want(SERVICE_ACCOUNT, {**entry, "state": "absent"})
+        return replace(key, options={**key.options, "built_from": ()})
     names = wanted.values.get("policies", ())
     statements = [
         _personal(statement, wanted.name, name)

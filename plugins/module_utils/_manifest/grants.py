@@ -11,12 +11,14 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Container, Mapping, Sequence
 from dataclasses import dataclass
+from difflib import get_close_matches
 from typing import Any
 
 from .._api.errors import NotPossible
 from .._engine.model import Wanted
+from .._resources.generated import policy_name
 
 OPTION = "buckets"
 # Manifest sections in which an entry's `buckets` option becomes a separate, attached policy.
@@ -76,6 +78,8 @@ LEVELS = {
 _NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
 # A longer policy of a service account needs its 4 KiB for the grants themselves.
 _CROWDED = 3500
+# The search for the nearest name reads all names, so it is done for so many grants only.
+_MOST_UNKNOWN = 10
 _BUCKET = re.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
 
 
@@ -167,12 +171,12 @@ def expand(
         if entry.get("policy") is not None:
             raise NotPossible(f"policy and {OPTION} are mutually exclusive: remove one of them")
         return {**entry, "policy": policy}, None
-    name = f"buckets-{kind}-{entry['name']}"
+    name = policy_name(kind, entry["name"])
     attached = {**entry, "policies": [*(entry.get("policies") or []), name]}
     return attached, {"name": name, "state": entry.get("state"), "policy": policy}
 
 
-def unprotected(entry: Mapping[str, Any], desired: Sequence[Wanted]) -> list[str]:
+def unprotected(entry: Mapping[str, Any], versioned: Container[str]) -> list[str]:
     """Return an error for each bucket with append-only access that is not fully versioned.
 
     Without versioning, a client could destroy an object by overwriting it.
@@ -182,17 +186,16 @@ def unprotected(entry: Mapping[str, Any], desired: Sequence[Wanted]) -> list[str
     appended = {
         grant.bucket for grant in parse(entry.get(OPTION) or {}) if grant.level == "append-only"
     }
-    if appended:
-        appended -= {wanted.name for wanted in desired if _keeps_versions(wanted)}
     return [
         f"{OPTION}: append-only on {bucket} needs versioning, because otherwise an overwrite would "
         f"destroy an object: add {{name: {bucket}, versioning: enabled}} to the manifest's "
         "buckets, without versioning_excluded_prefixes"
         for bucket in sorted(appended)
+        if bucket not in versioned
     ]
 
 
-def _keeps_versions(wanted: Wanted) -> bool:
+def keeps_versions(wanted: Wanted) -> bool:
     values = wanted.values
     return (
         wanted.resource.kind == "bucket"
@@ -200,3 +203,30 @@ def _keeps_versions(wanted: Wanted) -> bool:
         and (values.get("versioning") == "enabled" or bool(values.get("object_lock")))
         and not values.get("versioning_excluded_prefixes")
     )
+
+
+def granted(manifest: Mapping[str, Any]) -> dict[str, str]:
+    """Map each bucket that a valid manifest grants to the place of its first grant."""
+    found: dict[str, str] = {}
+    for key in KEYS:
+        for entry in manifest.get(key) or ():
+            name = entry.get("name") if key != "service_accounts" else entry["access_key"]
+            for grant in parse(entry.get(OPTION) or {}) if entry.get("state") != "absent" else ():
+                found.setdefault(grant.bucket, f"{key}: {name}")
+    return found
+
+
+def unknown(places: Mapping[str, str], buckets: Collection[str]) -> list[str]:
+    """Return a warning for each bucket of granted() that is not among `buckets`."""
+    missing = [bucket for bucket in places if bucket not in buckets]
+    warnings = []
+    for bucket in missing[:_MOST_UNKNOWN]:
+        nearest = get_close_matches(bucket, buckets, n=1)
+        warnings.append(
+            f"{places[bucket]}: {OPTION} grants {bucket}, but neither the manifest nor the cluster "
+            f"has this bucket{f' (did you mean {nearest[0]}?)' if nearest else ''}: correct the "
+            "name, or add the bucket to the manifest"
+        )
+    if more := missing[_MOST_UNKNOWN:]:
+        warnings.append(f"These granted buckets do not exist either: {', '.join(more)}")
+    return warnings

@@ -31,7 +31,7 @@ from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.site_replication import SITE_REPLICATION
 from .._resources.tier import TIER
 from .._resources.user import USER
-from . import grants
+from . import attachments, grants
 from .directory import contradictions
 from .escapes import unescaped
 from .mistakes import mistakes
@@ -111,18 +111,19 @@ def _desired_and_problems(
     # An invalid bucket has its own error, and would look unversioned here.
     listed = buckets or len(manifest.get("buckets") or ())
     if sum(wanted.resource is BUCKET for wanted in desired) == listed:
+        versioned = {wanted.name for wanted in desired if grants.keeps_versions(wanted)}
         problems += [
             f"{_subject(key, entry)}: {problem}"
             for key in grants.KEYS
             for entry in expanded.get(key, [])
-            for problem in grants.unprotected(entry, desired)
+            for problem in grants.unprotected(entry, versioned)
         ]
     for subject, number in Counter(wanted.subject for wanted in desired).items():
         if number > 1:
             problems.append(f"{subject}: listed {number} times in the manifest: merge the entries")
-    return desired, problems + _contradictions(desired) + contradictions(desired) + _shared_targets(
-        desired
-    )
+    problems += _contradictions(desired) + contradictions(desired) + _shared_targets(desired)
+    desired, conflicts = attachments.joined(desired)
+    return desired, problems + conflicts
 
 
 def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, Any]]], list[str]]:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Pruning: remove buckets, users and other resources that the manifest does not list.
 
-Resources that are still in use are kept.
+A user goes with its access keys. Other resources that are still in use are kept, and fail the run.
 
 Only the kinds in PRUNABLE are pruned. Server configuration, KMS keys and site replication must be
 reset or removed by name.
@@ -69,6 +69,15 @@ class Pruning:
     keep: Sequence[str] = ()
     kept: list[dict[str, str]] = field(default_factory=list)
 
+    @property
+    def failure(self) -> str:
+        """The error that names the kept resources, or "" if there are none."""
+        named = "; ".join(f"{one['kind']} {one['name']} ({one['reason']})" for one in self.kept)
+        return named and (
+            f"prune must keep what the manifest does not list: {named}. Add each of them to the "
+            "manifest, or remove what needs it"
+        )
+
     def check(self, desired: Iterable[Wanted], session_token: str | None) -> None:
         """Raise NotPossible if pruning could lock out the caller, or remove a whole resource type.
 
@@ -125,6 +134,14 @@ class Pruning:
                 "differ at most in case or spaces",
             )
         needs = self._needs(source, planned, each)
+        # The access keys that nothing protects do not keep their user, but go with it.
+        protected = {*planned, *((one["kind"], one["name"]) for one in self.kept)}
+        protected |= {("service_account", stored_name(name)) for name in self.keep}
+        keys = {
+            who: needs.pop(who)
+            for who in sorted(needs.keys() - protected)
+            if who[0] == "service_account"
+        }
         while True:
             # Do not prune a resource that a remaining resource needs, such as a user's policy.
             # Repeat, because each resource that is kept can need others.
@@ -132,12 +149,17 @@ class Pruning:
                 needed: needy
                 for needy in sorted(needs)
                 if needy not in goes
-                for needed in needs[needy] & goes.keys()
+                for needed in sorted(needs[needy])
+                if needed in goes
             }
             if not needed_by:
-                return list(goes.values())
+                break
             for needed, (kind, name) in needed_by.items():
                 self._keep(goes, needed, f"{kind} {name} needs it")
+        for key, owners in keys.items():
+            if any(owner in goes for owner in owners):
+                goes[key] = self._absent("service_accounts", key[1])
+        return list(goes.values())
 
     def _candidates(
         self, source: Source, planned: Mapping[Object, Outcome]

@@ -17,30 +17,33 @@ from .._resources.bucket.resource import BUCKET
 from .._resources.config.resource import CONFIG
 
 
-def hold_back(source: Source, outcomes: Sequence[Outcome]) -> list[Outcome]:
-    """Skip a bucket's notification rules in this run if their target needs a MinIO restart.
-
-    Returns these buckets. The next run after the restart writes their rules.
-    """
-    planned = [outcome for outcome in outcomes if outcome.wanted.present and not outcome.error]
-    awaited = {
+def awaited(source: Source, outcomes: Sequence[Outcome]) -> set[tuple[str, str]]:
+    """Return the kind and name of each notification target that exists only after a restart."""
+    return {
         ("notification_target", target_arn(outcome.wanted.name))
-        for outcome in planned
-        if _awaits_restart(source, outcome)
+        for outcome in outcomes
+        if outcome.wanted.present and not outcome.error and _awaits_restart(source, outcome)
     }
-    waiting = [
+
+
+def waiting_for(targets: set[tuple[str, str]], outcomes: Sequence[Outcome]) -> list[Outcome]:
+    """Return the buckets that get a rule for one of these targets."""
+    return [
         outcome
-        for outcome in planned
-        if awaited
+        for outcome in outcomes
+        if targets
         and outcome.wanted.resource is BUCKET
-        and awaited.intersection(BUCKET.references(outcome.plan.before, outcome.plan.after))
+        and targets.intersection(BUCKET.references(outcome.plan.before, outcome.plan.after))
     ]
+
+
+def hold_back(waiting: Sequence[Outcome]) -> None:
+    """Skip these buckets' notification rules. The next run after the restart writes them."""
     for outcome in waiting:
         values = dict(outcome.wanted.values)
         del values["notification"]
         outcome.wanted = replace(outcome.wanted, values=values)
         outcome.plan = plan(outcome.wanted, outcome.observed)
-    return waiting
 
 
 def _awaits_restart(source: Source, outcome: Outcome) -> bool:

@@ -13,6 +13,7 @@ from __future__ import annotations
 import io
 import json
 import struct
+import threading
 import zipfile
 import zlib
 from collections.abc import Mapping
@@ -21,6 +22,7 @@ from typing import Any, Callable
 
 from .._api.client import Answer, Client, beginning
 from .._api.errors import Problem, Rejected
+from .._engine.canonical import stored_name
 from .._resources.bucket.facets import FACETS
 from .._resources.exports import fingerprint
 
@@ -91,6 +93,9 @@ class Snapshot:
     identities: dict[str, Any] | None = None
     notes: list[str] = field(default_factory=list)
     remembered: dict[str, Answer] = field(default_factory=dict)
+    # For each identity provider's command, its mappings by policy, or its refusal.
+    _mappings: dict[str, dict[str, Any] | Rejected] = field(default_factory=dict, init=False)
+    _lock: threading.Lock = field(default_factory=threading.Lock, init=False)
 
     def take_buckets(self) -> None:
         """Download the settings of all buckets. On failure, record the reason in self.notes."""
@@ -153,6 +158,8 @@ class Snapshot:
             if asked not in self.remembered:
                 self.remembered[asked] = self.client.admin(method, command, query, **more)
             return self.remembered[asked]
+        if command.endswith("/policy-entities") and query and set(query) == {"policy"}:
+            return self._holders(command, query["policy"], more)
         found = self._known(command, query or {})
         if found is None:
             return self.client.admin(method, command, query, **more)
@@ -165,6 +172,21 @@ class Snapshot:
     def like(self, **changes: Any) -> Client:
         """Return a live API client with some connection options changed, such as credentials."""
         return self.client.like(**changes)
+
+    def _holders(self, command: str, policy: str, more: Mapping[str, Any]) -> Answer:
+        """Answer for one policy from a listing of all. Each listing costs both sides an Argon2."""
+        with self._lock:
+            if command not in self._mappings:
+                try:
+                    listed = self.client.admin("GET", command, **more).json().get("policyMappings")
+                    self._mappings[command] = {one["policy"]: one for one in listed or ()}
+                except Rejected as error:
+                    self._mappings[command] = error
+        known = self._mappings[command]
+        if isinstance(known, Rejected):
+            raise Rejected(known.reason, known.code, known.status, more.get("attempt", ""))
+        found = [known[policy]] if policy in known else []
+        return Answer(200, {}, json.dumps({"policyMappings": found}).encode())
 
     def _known(self, command: str, query: Mapping[str, str]) -> Any:
         """Build an admin API response from the downloaded exports. None means: query MinIO."""
@@ -181,8 +203,12 @@ class Snapshot:
 
 
 def _policy(identities: Mapping[str, Any], query: Mapping[str, str]) -> dict[str, Any] | None:
-    document = identities["policies.json"].get(query["name"])
-    return None if document is None else {"PolicyName": query["name"], "Policy": document}
+    name = query["name"]
+    document = identities["policies.json"].get(name)
+    # The export has all policies, but only the server knows what another spelling stands for.
+    if document is None and name == stored_name(name.strip()):
+        raise Rejected("the policy does not exist", "XMinioAdminNoSuchPolicy", 404)
+    return None if document is None else {"PolicyName": name, "Policy": document}
 
 
 def _mapped(identities: Mapping[str, Any], file: str, name: str) -> str:

@@ -22,7 +22,7 @@ from .._engine.action import until
 from .._manifest.snapshot import Incomplete, unpack
 from .._resources.bucket import replication
 from .._resources.bucket.resource import Bucket
-from .._resources.site_replication import INITIAL_SYNC_SECONDS, RULE_PREFIX
+from .._resources.site_replication import INITIAL_SYNC_SECONDS
 from . import iam_import
 from .versions import some
 
@@ -122,4 +122,7 @@ def _replicates(client: Client, bucket: str, site: str) -> bool:
         if error.status != 404:
             raise
         return False
-    return any(rule["id"] == RULE_PREFIX + site and "endpoint" in rule["target"] for rule in rules)
+    return any(
+        rule["id"] == replication.RULE_PREFIX + site and "endpoint" in rule["target"]
+        for rule in rules
+    )

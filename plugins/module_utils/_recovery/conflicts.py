@@ -20,10 +20,8 @@ from .._engine.progress import Lines
 from .._operations.rewind import COPY_TIMEOUT
 from .._operations.version_copy import promote
 from .._operations.versions import Bucket, Version, concurrently, joined, served, side_by_side
-from .._resources.bucket.replication import targets
+from .._resources.bucket.replication import RETURN, targets
 
-# The standby's rule for the way back, and its account and policy on the primary.
-RETURN = "oracle1-failback"
 # Number of keys that the question names.
 NAMED = 50
 QUESTION = (

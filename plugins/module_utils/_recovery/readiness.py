@@ -14,9 +14,9 @@ from .._engine.progress import Progress
 from .._engine.run import expired
 from .._manifest.apply import reconcile
 from .._operations.versions import Bucket, some
+from .._resources.bucket.replication import RETURN
 from .._resources.user import USER
 from .audit import paused
-from .conflicts import RETURN
 from .sites import Sites, desired, info, present, same_server
 
 ENCRYPTS = "MINIO_KMS_AUTO_ENCRYPTION"

@@ -14,15 +14,21 @@ from .._api.errors import NotPossible
 from .._engine.model import Wanted
 from .._operations.versions import Bucket, served
 from .._resources.bucket import replication
+from .._resources.bucket.replication import RETURN
 from .._resources.group import GROUP
 from .._resources.iam import IDENTITIES
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
-from .conflicts import QUESTION, RETURN, Conflict, Copies, question
+from .conflicts import QUESTION, Conflict, Copies, question
 from .sites import Manifest, Sites, answers, buckets, desired, filled, present, same_server
 
 # An empty group on the primary, from the first copy into its empty buckets until it is complete.
 REFILL = "oracle1-refill"
+
+
+def _beside_others(bucket: str, rule: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the manifest entry that changes one rule, and keeps the standby's own rules."""
+    return {"name": bucket, "replication": [rule], "replication_authoritative": False}
 
 
 class Replica:
@@ -191,7 +197,7 @@ class Replica:
         sites.apply(sites.primary, desired(account))
         target = {"endpoint": self.endpoint, "access_key": RETURN, "proxy": False, **login}
         rules = [
-            {"name": there, "replication": [self._rule(there, {**target, "bucket": here})]}
+            _beside_others(there, self._rule(there, {**target, "bucket": here}))
             for there, here in self.buckets.items()
         ]
         sites.apply(
@@ -268,7 +274,7 @@ class Replica:
             versions = sites.compare(self.buckets)
             self._set_group(sites.standby, self._serving, "absent")
         gone = {"state": "absent"}
-        rules = [{"name": name, "replication": [{"id": RETURN, **gone}]} for name in self.buckets]
+        rules = [_beside_others(name, {"id": RETURN, **gone}) for name in self.buckets]
         sites.apply(sites.standby, desired({"buckets": rules}))
         account = dict.fromkeys(("users", "policies"), [{"name": RETURN, **gone}])
         sites.apply(sites.primary, desired(account))

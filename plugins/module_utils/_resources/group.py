@@ -11,6 +11,7 @@ from typing import Any
 from .._api.client import Client
 from .._api.errors import NotPossible
 from .._engine import canonical
+from .._engine.lists import AUTHORITATIVE
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
@@ -19,14 +20,13 @@ from .iam import (
     FROM_LDAP,
     NAMES,
     STATUS,
-    adding,
     attach,
     attached,
     look_up,
     misnamed,
     new_names,
+    replacing,
     set_status,
-    stays_disabled,
 )
 
 
@@ -36,10 +36,14 @@ class Group(Resource):
     kind = "group"
     fields = (
         Field("status", STATUS),
-        Field("members", NAMES, canonical.names, adding("members_authoritative")),
-        Field("policies", NAMES, canonical.names, adding("policies_authoritative")),
+        Field("members", NAMES, canonical.names, replacing("members_authoritative")),
+        Field("policies", NAMES, canonical.names, replacing("policies_authoritative")),
     )
-    options = {"members_authoritative": FLAG, "policies_authoritative": FLAG, "force": FLAG}
+    options = {
+        "members_authoritative": AUTHORITATIVE,
+        "policies_authoritative": AUTHORITATIVE,
+        "force": FLAG,
+    }
     unlocked = True
     after = ("policy", "user")
 
@@ -69,9 +73,7 @@ class Group(Resource):
             return (
                 f"the group has the members {members}: set force: true to remove them from it first"
             )
-        if observed is None:
-            return misnamed("group", wanted.name)
-        return stays_disabled("group", observed, after)
+        return misnamed("group", wanted.name) if observed is None else None
 
     def references(
         self, before: Mapping[str, Any], after: Mapping[str, Any]
@@ -92,10 +94,11 @@ class Group(Resource):
             _add(client, name, sorted(desired - there))
         if there - desired:
             _take_out(client, name, sorted(there - desired))
-        # The server cannot attach policies to a disabled group, so enable first and disable last.
+        # A disabled group's policies need a further permission, so enable first and disable last.
         if after["status"] != before["status"] == "disabled":
             set_status(client, "group", name, "enabled")
-        attach(client, "group", name, set(before["policies"]), set(after["policies"]))
+        now = "enabled" if "enabled" in (before["status"], after["status"]) else "disabled"
+        attach(client, "group", name, set(before["policies"]), set(after["policies"]), now)
         if after["status"] != before["status"] == "enabled":
             set_status(client, "group", name, "disabled")
 

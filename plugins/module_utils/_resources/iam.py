@@ -5,14 +5,16 @@
 
 from __future__ import annotations
 
+import io
+import zipfile
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
 from .._api import limits
 from .._api.client import Client, as_json
-from .._api.errors import Rejected
+from .._api.errors import Problem, Rejected
 from .._engine import canonical, dn
-from .._engine.model import Observed
+from .._engine.lists import is_whole
 from .._engine.source import Source
 
 # The IAM resource types.
@@ -43,10 +45,10 @@ def look_up(
         raise
 
 
-def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[str]]:
-    """Build the function that adds the desired names to an existing list, such as group members.
+def replacing(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[str]]:
+    """Build the function that replaces a list of names, such as a group's members.
 
-    If the option named by `authoritative` is true, the desired names replace the existing ones.
+    If the option named by `authoritative` is false, the existing names stay.
     """
 
     def merge(observed: Any, wanted: list[str], options: Mapping[str, Any]) -> list[str]:
@@ -55,7 +57,7 @@ def adding(authoritative: str) -> Callable[[Any, Any, Mapping[str, Any]], list[s
         # existing spelling, so that no change is reported.
         spelt = {canonical.stored_name(name): name for name in there}
         names = {spelt.get(name, name) for name in map(canonical.stored_name, wanted)}
-        return sorted(names if options.get(authoritative) else names.union(there))
+        return sorted(names if is_whole(options, authoritative) else names.union(there))
 
     return merge
 
@@ -197,23 +199,6 @@ def set_status(client: Client, kind: str, name: str, status: str) -> None:
 # -- policies of users and groups ------------------------------------------------------------------
 
 
-def stays_disabled(kind: str, observed: Observed | None, after: Mapping[str, Any]) -> str | None:
-    """Return an error if the plan changes the policies of a user or group that stays disabled."""
-    if observed is None or observed.values["status"] != "disabled":
-        return None
-    policies = observed.values["policies"]
-    if after.get("status") == "enabled" or after.get("policies", policies) == policies:
-        return None
-    return disabled(kind)
-
-
-def disabled(kind: str) -> str:
-    return (
-        f"the server cannot change the policies of a disabled {kind}: set status: enabled, and "
-        f"disable the {kind} in a later run"
-    )
-
-
 def _provider(kind: str, name: str) -> tuple[str, str, str]:
     """Split a type such as ldap_user into the API's provider ("ldap") and holder ("user").
 
@@ -304,8 +289,30 @@ def _deletes_in_some(statement: Mapping[str, Any]) -> bool:
     )
 
 
-def attach(client: Client, kind: str, name: str, there: set[str], desired: set[str]) -> None:
-    """Attach the missing policies to a user or group, and detach the unwanted ones."""
+def _import_policies(client: Client, kind: str, name: str, policies: set[str]) -> None:
+    """Set the policies of a disabled user or group, which only the IAM import accepts.
+
+    Enabling the account for a moment would let a leaked key in.
+    """
+    archive, attempt = io.BytesIO(), f"set the policies of a disabled {kind} (admin:ImportIAM)"
+    with zipfile.ZipFile(archive, "w") as files:
+        mapping = {name: {"version": 1, "policy": ",".join(sorted(policies))}}
+        files.writestr(f"iam-assets/{kind}_mappings.json", as_json(mapping))
+    answer = client.admin("PUT", "import-iam-v2", body=archive.getvalue(), attempt=attempt)
+    if any(((answer.json() or {}).get("failed") or {}).values()):
+        raise Problem(f"the server rejects {', '.join(sorted(policies))}", attempt=attempt)
+
+
+def attach(
+    client: Client, kind: str, name: str, there: set[str], desired: set[str], status: str
+) -> None:
+    """Attach the missing policies to a user or group, and detach the unwanted ones.
+
+    status: whether the user or group is enabled or disabled at this moment.
+    """
+    if status == "disabled" and there != desired:
+        _import_policies(client, kind, name, desired)
+        return
     provider, holder, name = _provider(kind, name)
     for operation, policies in (
         ("attach", sorted(desired - there)),

@@ -12,11 +12,12 @@ from typing import Any
 from .._api.client import Client
 from .._api.errors import NotPossible, Rejected
 from .._engine import canonical, dn
+from .._engine.lists import AUTHORITATIVE
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
 from .group import GROUP
-from .iam import FLAG, NAMES, adding, attach, attached, attachments, disabled, new_names
+from .iam import NAMES, attach, attached, attachments, new_names, replacing
 from .user import USER
 
 ENTITIES = ("user", "group", "ldap_user", "ldap_group")
@@ -48,8 +49,8 @@ class PolicyAttachment(Resource):
 
     kind = "policy_attachment"
     key = "entity"
-    fields = (Field("policies", NAMES, canonical.names, adding("authoritative")),)
-    options = {"authoritative": FLAG}
+    fields = (Field("policies", NAMES, canonical.names, replacing("authoritative")),)
+    options = {"authoritative": AUTHORITATIVE}
     unlocked = True
     after = ("policy", "user", "group")
 
@@ -74,23 +75,18 @@ class PolicyAttachment(Resource):
             status = holder.values["status"] if holder else status
         else:
             policies = _of_ldap(source, kind, name)
+        facts = {"status": status, "attached": policies}
         if not wanted.present:
             named = wanted.values.get("policies", policies)
             policies = [policy for policy in policies if policy in named]
             if not policies:
                 return None
-        return Observed({"policies": policies}, {"disabled": status == "disabled"})
+        return Observed({"policies": policies}, facts)
 
     def refuse(
         self, wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
     ) -> str | None:
-        if after and "policies" not in after:
-            return "policies is required"
-        if observed is None or not observed.facts["disabled"]:
-            return None
-        if after.get("policies") == observed.values["policies"]:
-            return None
-        return disabled(_parts(wanted)[0])
+        return "policies is required" if after and "policies" not in after else None
 
     def references(
         self, before: Mapping[str, Any], after: Mapping[str, Any]
@@ -105,16 +101,19 @@ class PolicyAttachment(Resource):
         self, client: Client, wanted: Wanted, observed: Observed | None, plan: Plan, secret: Any
     ) -> None:
         there = set(observed.values["policies"]) if observed else set()
+        status = observed.facts["status"] if observed else "enabled"
         kind, name = _parts(wanted)
         try:
-            attach(client, kind, name, there, set(plan.after["policies"]))
+            attach(client, kind, name, there, set(plan.after["policies"]), status)
         except Rejected as error:
             if kind == "ldap_group" and error.code == "XMinioAdminNoSuchGroup":
                 error.reason = "the group does not exist in LDAP under group_search_base_dn"
             raise
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        attach(client, *_parts(wanted), set(observed.values["policies"]), set())
+        there = set(observed.facts["attached"])
+        staying = there - set(observed.values["policies"])
+        attach(client, *_parts(wanted), there, staying, observed.facts["status"])
 
     def names(self, source: Source) -> list[str]:
         """List the LDAP users and groups that have policies attached.

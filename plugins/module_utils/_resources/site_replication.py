@@ -14,6 +14,7 @@ from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Rejected, Unreachable
+from .._engine.lists import AUTHORITATIVE, is_whole
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
@@ -35,8 +36,6 @@ VERSION = {"api-version": "1"}
 # Timeout for adding sites. MinIO responds only after it has copied all bucket settings, users and
 # policies to the new sites.
 INITIAL_SYNC_SECONDS = 600
-# The ID of a rule for site replication is this prefix and the deployment ID of its target.
-RULE_PREFIX = "site-repl-"
 WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenied")
 REVOKE_AGAIN = (
     "When a site returns, it can bring back the accounts, keys and permissions that were revoked "
@@ -68,7 +67,7 @@ def _merge(
 ) -> list[dict[str, str]]:
     there = {site["name"]: site["endpoint"] for site in observed or []}
     sites = {}
-    if not options.get("sites_authoritative"):
+    if not is_whole(options, "sites_authoritative"):
         sites = {name: there[name] for name in there if name not in wanted["removed"]}
     for name, endpoint in wanted["wanted"].items():
         sites[name] = endpoint or there.get(name, "")
@@ -98,7 +97,7 @@ class SiteReplication(Resource):
     )
     # Adding a site needs the credentials in `sites`, but the Field above drops them to keep them
     # out of diffs. Listing "sites" here too keeps the full value in `wanted.options`.
-    options = {"sites": SITES, "sites_authoritative": {"type": "bool", "default": False}}
+    options = {"sites": SITES, "sites_authoritative": AUTHORITATIVE}
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         info = membership(source)
@@ -266,7 +265,7 @@ def _linked_buckets(source: Source) -> dict[str, replication.There]:
 
 def _is_link(rule: Mapping[str, Any]) -> bool:
     """Whether the server created this bucket replication rule for site replication."""
-    return rule["id"].startswith(RULE_PREFIX)
+    return rule["id"].startswith(replication.RULE_PREFIX)
 
 
 def _link(client: Client, wanted: Wanted, sites: Mapping[str, str], expiry: bool) -> None:

@@ -12,21 +12,20 @@ from .._api import limits
 from .._api.client import Client
 from .._api.errors import NotPossible, Rejected
 from .._engine import canonical
+from .._engine.lists import AUTHORITATIVE
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.source import Source
 from .account import DIFFERS, Account, differs
 from .iam import (
-    FLAG,
     FROM_LDAP,
     NAMES,
     STATUS,
-    adding,
     attach,
     look_up,
     misnamed,
     new_names,
+    replacing,
     set_status,
-    stays_disabled,
 )
 
 
@@ -41,9 +40,9 @@ class User(Account):
     kind = "user"
     fields = (
         Field("status", STATUS),
-        Field("policies", NAMES, _policies, adding("policies_authoritative")),
+        Field("policies", NAMES, _policies, replacing("policies_authoritative")),
     )
-    options = {"policies_authoritative": FLAG}
+    options = {"policies_authoritative": AUTHORITATIVE}
     renamed = {"secret_key": "user_secret_key"}
     unlocked = True
     after = ("policy",)
@@ -74,7 +73,7 @@ class User(Account):
             problem = misnamed("user", wanted.name) or limits.USER_NAME.problem(wanted.name)
         if wanted.secret is not None:
             problem = problem or limits.USER_SECRET.problem(wanted.secret)
-        return problem or stays_disabled("user", observed, after)
+        return problem
 
     def references(
         self, before: Mapping[str, Any], after: Mapping[str, Any]
@@ -88,16 +87,16 @@ class User(Account):
         desired = set(plan.after.get("policies", there))
         now = observed.values["status"] if observed else "enabled"
         status = plan.after.get("status", now)
-        # The server cannot change the policies of a disabled user, so enable first and disable
+        # The policies of a disabled user need a further permission, so enable first and disable
         # last.
         if secret is not None:
-            now = "enabled" if desired != there else status
+            now = "enabled" if desired != there and now == "enabled" else status
             attempt = "set its secret key" if observed else "create it"
             _set_secret(client, wanted.name, secret, now, attempt)
         elif now != status == "enabled":
             set_status(client, "user", wanted.name, status)
             now = status
-        attach(client, "user", wanted.name, there, desired)
+        attach(client, "user", wanted.name, there, desired, now)
         if now != status:
             set_status(client, "user", wanted.name, status)
 

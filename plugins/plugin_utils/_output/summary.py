@@ -16,6 +16,7 @@ PENDING = "Pending: "
 # It also repeats the capacity and the next step after a change of drives or pools.
 REPEATED = (PENDING, "Capacity: ", "Next: ")
 MOST = 6
+REMOVED = " (removed)"
 # Modules whose changes the run's summary leaves out, because they are steps towards another change.
 PASSING = ("oracle1.minio.lb_drain", "community.crypto.x509_certificate_pipe")
 # The result keys and task arguments that name what a module changed, in order of preference.
@@ -28,6 +29,8 @@ class Summary:
 
     check_mode: bool = False
     changes: dict[str, list[str]] = field(default_factory=dict)
+    # The entries that left a list, by a place such as "the policies of user alice".
+    removals: dict[str, list[str]] = field(default_factory=dict)
     restarts: dict[str, list[str]] = field(default_factory=dict)
     pending: list[str] = field(default_factory=list)
 
@@ -49,6 +52,9 @@ class Summary:
         if not result.get("changed") or ("results" in result and "counts" not in result):
             return
         given = {} if "censored" in result else arguments or {}
+        for subject, entries in _removed_entries(module, result, given):
+            for option, names in entries.items():
+                self.removals.setdefault(f"the {option} of {subject}", []).extend(names)
         title = task.rpartition(" : ")[2].rpartition(" | ")[2]
         if restarted := _restarted(module, result):
             for unit in restarted:
@@ -58,16 +64,38 @@ class Summary:
             self.changes.setdefault(place, []).extend(_objects(module, result, given) or [title])
 
     def lines(self) -> list[str]:
-        changed, restarted = (
-            ("Would change", "Would restart or reload")
+        changed, removed, restarted = (
+            ("Would change", "Would remove", "Would restart or reload")
             if self.check_mode
-            else ("Changed", "Restarted or reloaded")
+            else ("Changed", "Removed", "Restarted or reloaded")
         )
         lines = [
             f"{changed} on {host}: {_some(names)}" for host, names in sorted(self.changes.items())
         ]
+        lines += [
+            f"{removed} from {place}: {', '.join(dict.fromkeys(names))}"
+            for place, names in self.removals.items()
+        ]
         lines += [f"{restarted} {unit}: {_some(hosts)}" for unit, hosts in self.restarts.items()]
         return (lines or [f"{changed} nothing."]) + self.pending
+
+
+def _removed_entries(
+    module: str, result: Mapping[str, Any], arguments: Mapping[str, Any]
+) -> list[tuple[str, Mapping[str, Sequence[str]]]]:
+    """Return each object that lost entries of its lists, with these entries by option."""
+    if "counts" in result:
+        return [
+            (f"{one['kind'].replace('_', ' ')} {one['name']}", one["removed_entries"])
+            for one in result.get("results", [])
+            if "removed_entries" in one
+        ]
+    if "removed_entries" not in result:
+        return []
+    kind = module.rpartition(".")[2]
+    known = {**arguments, **(result.get(kind) or {})}
+    name = known.get("name") or known.get("entity")
+    return [(f"{kind.replace('_', ' ')} {name}", result["removed_entries"])]
 
 
 def _restarted(module: str, result: Mapping[str, Any]) -> list[str]:
@@ -89,7 +117,7 @@ def _objects(module: str, result: Mapping[str, Any], arguments: Mapping[str, Any
     if "counts" in result:
         return [
             f"{one['kind'].replace('_', ' ')} {one['name']}"
-            + " (removed)" * (one["action"] == "removed")
+            + REMOVED * (one["action"] == "removed")
             for one in result.get("results", [])
             if one["changed"]
         ]
@@ -119,6 +147,8 @@ def _objects(module: str, result: Mapping[str, Any], arguments: Mapping[str, Any
 
 
 def _some(names: Sequence[str]) -> str:
+    """List the first names, and every object that was removed."""
     unique = list(dict.fromkeys(names))
-    more = len(unique) - MOST
-    return ", ".join(unique[:MOST]) + (f" and {more} more" if more > 0 else "")
+    shown = unique[:MOST] + [name for name in unique[MOST:] if name.endswith(REMOVED)]
+    more = len(unique) - len(shown)
+    return ", ".join(shown) + (f" and {more} more" if more > 0 else "")

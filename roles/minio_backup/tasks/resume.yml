@@ -8,7 +8,10 @@
   oracle1.minio.apply:
     derive_secrets: true
     assume_empty_if_unreachable: true
-    manifest: "{{ __minio_backup_manifest }}"
+    manifest:
+      policies: "{{ __minio_backup_manifest.policies }}"
+      # A policy that somebody has attached does not make it another cluster's account.
+      users: "{{ __minio_backup_manifest.users | map('combine', {'policies_authoritative': false}) }}"
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   register: __minio_backup_lookup

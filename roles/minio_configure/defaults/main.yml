@@ -1,6 +1,6 @@
 ---
 # Desired state: lists of buckets, policies, users, service accounts and the other kinds of objects that oracle1.minio.apply documents.
-# Unlisted objects and omitted options are left unchanged.
+# Unlisted objects and omitted options are left unchanged. A list that is given is the whole list.
 # All variables whose names begin with minio_configure_manifest are merged into the manifest. Preflight validates all of them.
 minio_configure_manifest: {}
 
@@ -9,7 +9,7 @@ minio_configure_manifest: {}
 minio_configure_manifest_file: ""
 
 # Kinds of objects to prune (manifest keys such as policies or buckets): objects of these kinds that are not in the manifest are deleted.
-# Objects that are still in use and buckets that are not empty are kept. Such a bucket fails the run.
+# A user goes with its access keys. Objects that are still in use and buckets that are not empty are kept, and fail the run.
 minio_configure_prune: []
 
 # What drift.yml does with access that the manifest does not grant: `report` lists it, `drift` also exits with 2, and `ignore` omits it.

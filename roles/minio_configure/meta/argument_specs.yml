@@ -33,7 +33,7 @@ argument_specs:
         description:
           - Kinds of objects to prune. Objects of these kinds that are not in the manifest are deleted. See the option `prune` of
             `oracle1.minio.apply` for the exceptions.
-          - A kind without any entry in the manifest is rejected. Pruning a bucket that is not empty fails.
+          - A kind without any entry in the manifest is rejected. An object that must stay, such as a bucket that is not empty, fails the run.
         type: list
         elements: str
         choices: [tiers, policies, users, groups, policy_attachments, service_accounts, buckets]

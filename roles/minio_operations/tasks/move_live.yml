@@ -69,6 +69,8 @@
             endpoint: "{{ __minio_move_new_endpoint }}"
             access_key: "{{ minio_api_access_key }}"
             secret_key: "{{ minio_api_secret_key }}"
+        # The old cluster may have other sites.
+        sites_authoritative: false
         replicate_ilm_expiry: true
       register: __minio_move_added
       # The next task completes the initial sync, also after an interrupted run.

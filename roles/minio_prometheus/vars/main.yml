@@ -98,7 +98,6 @@ __minio_prometheus_manifest:
       secret_key: "{{ __minio_prometheus_account_secret }}"
       update_secret: when_different
       policies: [oracle1-prometheus]
-      policies_authoritative: true
 
 # Inputs of the filter prometheus, which builds prometheus.yml.
 __minio_prometheus_inputs:

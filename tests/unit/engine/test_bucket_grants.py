@@ -8,7 +8,10 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import grants
-from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import problems_of
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import (
+    desired_state,
+    problems_of,
+)
 
 APPENDS = {"users": [{"name": "app", "buckets": {"data/app": "append-only"}}]}
 
@@ -76,3 +79,17 @@ def test_policy_generated_from_bucket_permissions_must_not_replace_a_policy_in_t
         "user app: buckets generates the policy buckets-user-app, which the manifest also "
         "defines: remove it from policies",
     ]
+
+
+def test_append_only_grants_look_at_each_object_once(monkeypatch):
+    looks, keeps_versions = [], grants.keeps_versions
+    monkeypatch.setattr(
+        grants, "keeps_versions", lambda one: looks.append(1) or keeps_versions(one)
+    )
+    names = [f"name-{number}" for number in range(20)]
+    manifest = {
+        "buckets": [{"name": name, "versioning": "enabled"} for name in names],
+        "users": [{"name": name, "buckets": {name: "append-only"}} for name in names],
+    }
+    objects = desired_state(manifest)
+    assert len(looks) == len(objects)

@@ -42,8 +42,8 @@ RESOURCES = {
 THERE = Observed({"status": "enabled", "policies": ["a", "b"]})
 ACTIONS = [
     ({"name": "usr"}, THERE, "unchanged"),
-    ({"name": "usr", "policies": ["a"]}, THERE, "unchanged"),
-    ({"name": "usr", "policies": ["a"], "policies_authoritative": True}, THERE, "updated"),
+    ({"name": "usr", "policies": ["a"]}, THERE, "updated"),
+    ({"name": "usr", "policies": ["a"], "policies_authoritative": False}, THERE, "unchanged"),
     ({"name": "usr", "policies": ["c"]}, THERE, "updated"),
     ({"name": "usr", "status": "disabled"}, THERE, "updated"),
     ({"name": "usr", "secret_key": "12345678"}, THERE, "unchanged"),

@@ -214,7 +214,9 @@ STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
         "tier COLD",
         True,
     ),
-    (["users"], {}, "user parent", True),
+    (["users"], {}, "user parent", False),
+    (["users"], {}, "service_account account", False),
+    (["users"], {"service_accounts": [{"access_key": "account"}]}, "user parent", True),
     (
         ["users"],
         {"service_accounts": [{"access_key": "account", "state": "absent"}]},
@@ -249,7 +251,7 @@ STAYS: list[tuple[list[str], dict[str, Any], str, bool]] = [
     (["policies"], {"users": [{"name": "stray", "policies": ["stray"]}]}, "policy stray", True),
     (
         ["policies"],
-        {"users": [{"name": "parent", "policies": ["readwrite"]}]},
+        {"users": [{"name": "parent", "policies": ["readwrite"], "policies_authoritative": False}]},
         "policy of-user",
         True,
     ),

@@ -162,7 +162,7 @@ KNOWN = [
         {"name": "readers"},
         {"PolicyName": "readers", "Policy": {"Statement": []}},
     ),
-    ("info-canned-policy", {"name": "x"}, None),
+    ("info-canned-policy", {"name": "/x"}, None),
     ("user-info", {"accessKey": "ocr"}, {"status": "enabled", "policyName": "readers"}),
     ("user-info", {"accessKey": "new"}, {"status": "disabled", "policyName": ""}),
     ("user-info", {"accessKey": "x"}, None),

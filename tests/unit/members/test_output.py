@@ -122,3 +122,21 @@ def test_playbook_summary_names_objects_and_files_unless_the_task_has_no_log(
     summary = Summary()
     summary.add("minio1", "role : file | Title", module, {"changed": True, **result}, arguments)
     assert summary.lines() == [line]
+
+
+def test_playbook_summary_names_every_removed_object_and_entry():
+    gone = [
+        {"kind": "user", "name": f"u{number}", "action": "removed", "changed": True}
+        for number in range(9)
+    ]
+    entries = {"removed_entries": {"lifecycle": ["week", "month"]}}
+    applied = {"changed": True, "counts": {}, "results": [APPLIED[0] | entries, *gone]}
+    single = {"changed": True, "requests": {}, "bucket": {"name": "logs"}, **entries}
+    summary = Summary()
+    summary.add("minio1", "Apply", "oracle1.minio.apply", applied)
+    summary.add("minio1", "Change", "oracle1.minio.bucket", single)
+    changed, *removed = summary.lines()
+    assert changed.count("(removed)") == 9
+    assert removed == [
+        f"Removed from the lifecycle of bucket {name}: week, month" for name in ("scans", "logs")
+    ]

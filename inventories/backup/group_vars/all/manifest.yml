@@ -10,7 +10,7 @@ minio_configure_manifest:
 
   # The cluster's account. It adds versions and delete markers, and reads them back.
   users:
-    - {name: replicator, policies: [replicate], policies_authoritative: true}
+    - {name: replicator, policies: [replicate]}
   policies:
     - name: replicate
       policy:

@@ -2,7 +2,7 @@
 # Buckets, policies, users and service accounts of the cluster. playbooks/configure.yml applies them in one module call.
 # The keys of an entry are the options of oracle1.minio.apply for that kind of object. Unlisted objects and omitted options
 # are left unchanged. `ansible-playbook playbooks/configure.yml --check --diff` shows the differences.
-# With *_authoritative: true, the listed values are complete: values added outside the manifest are shown and removed.
+# A list that is given is the whole list: other policies, tags and rules are shown and removed.
 # You can split the manifest: all variables whose names begin with minio_configure_manifest are merged, for example
 # minio_configure_manifest_ocr in the OCR team's own file. Conflicting definitions are rejected.
 
@@ -14,7 +14,6 @@ minio_configure_manifest:
       tags: {service: documents, visibility: public}
       # Move documents to a remote tier after 30 days and expire them after a year. Disabled by default, because the tier
       # must exist and expiry deletes objects permanently.
-      # lifecycle_authoritative: true
       # lifecycle:
       #   - id: expire-after-a-year
       #     expire_days: 365
@@ -30,7 +29,6 @@ minio_configure_manifest:
     - name: oracle1-logs
       access: private
       tags: {service: logs, visibility: private}
-      lifecycle_authoritative: true
       lifecycle:
         - id: expire-logs
           expire_days: 90
@@ -39,7 +37,6 @@ minio_configure_manifest:
     - name: oracle1-cache
       access: private
       tags: {service: cache, visibility: private}
-      lifecycle_authoritative: true
       lifecycle:
         - id: time-to-live
           expire_days: 7
@@ -49,7 +46,6 @@ minio_configure_manifest:
       access: private
       versioning: enabled
       tags: {service: backups, visibility: private}
-      lifecycle_authoritative: true
       lifecycle:
         - id: expire-old-versions
           noncurrent_expire_days: 90
@@ -65,23 +61,18 @@ minio_configure_manifest:
     # Reads documents and writes its results under ocr-results/.
     - name: ocr
       buckets: {oracle1-documents: read-only, oracle1-documents/ocr-results: read-write}
-      policies_authoritative: true
     # Reads documents and stores its results in the cache bucket.
     - name: document-analyzer
       buckets: {oracle1-documents: read-only, oracle1-cache: read-write}
-      policies_authoritative: true
     # Sample user of a service that stores knowledge graphs in the models bucket.
     - name: knowledge
       buckets: {oracle1-models/knowledge: read-write}
-      policies_authoritative: true
     # Sample user of a service that stores optimised models in the models bucket.
     - name: genetic
       buckets: {oracle1-models/models: read-write}
-      policies_authoritative: true
     # Sample user for edge devices, with read-only access to the models.
     - name: edge
       buckets: {oracle1-models/models: read-only}
-      policies_authoritative: true
 
   # Service accounts are additional keys of a user, with an expiry date or fewer permissions, for example for one device:
   # service_accounts:

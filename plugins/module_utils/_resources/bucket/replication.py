@@ -21,6 +21,7 @@ from xml.etree import ElementTree
 from ..._api.client import Client
 from ..._api.errors import NotPossible, Problem, Rejected
 from ..._engine.canonical import size
+from ..._engine.lists import is_whole
 from ..._engine.model import SENT
 from ..._engine.resource import UPDATE_SECRET
 from ..._engine.source import Source
@@ -83,6 +84,10 @@ _FLAGS = {
     "existing_objects": ("ExistingObjectReplication", "Status"),
     "metadata_sync": ("SourceSelectionCriteria", "ReplicaModifications", "Status"),
 }
+# The ID of a rule for site replication is this prefix and the deployment ID of its target.
+RULE_PREFIX = "site-repl-"
+# The standby's rule for the way back, and its account and policy on the primary.
+RETURN = "oracle1-failback"
 _LEAST_BANDWIDTH = 100_000_000
 _SECOND = 1_000_000_000
 
@@ -249,8 +254,17 @@ def merge(
     for rule in observed or []:
         target = rule["target"]
         seen.append({**rule, "target": ours.get(place(target), target)})
-    authoritative = bool(options.get("replication_authoritative"))
-    return shared.merge(seen, wanted.rules, wanted.removed, authoritative)
+    if is_whole(options, "replication_authoritative"):
+        listed = shared.merge(seen, wanted.rules, wanted.removed, authoritative=True)
+        named = {*wanted.removed, *(rule["id"] for rule in listed)}
+        managed = [rule for rule in seen if _is_managed(rule) and rule["id"] not in named]
+        return shared.in_order([*listed, *managed])
+    return shared.merge(seen, wanted.rules, wanted.removed, authoritative=False)
+
+
+def _is_managed(rule: Rule) -> bool:
+    """Whether the rule belongs to site replication or to a failover, which remove it themselves."""
+    return rule["id"] == RETURN or rule["id"].startswith(RULE_PREFIX)
 
 
 def _unmarked(target: Mapping[str, Any]) -> dict[str, Any]:

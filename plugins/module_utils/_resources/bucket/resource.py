@@ -15,6 +15,7 @@ from ..._api import limits
 from ..._api.client import Client, as_json
 from ..._api.errors import NotPossible, Rejected
 from ..._engine import canonical
+from ..._engine.lists import AUTHORITATIVE, is_whole
 from ..._engine.model import Field, Observed, Plan, Wanted, filled
 from ..._engine.resource import Resource
 from ..._engine.source import Source
@@ -107,7 +108,7 @@ def _policy(document: Mapping[str, Any]) -> dict[str, Any]:
 def _merge_tags(
     observed: Any, wanted: Mapping[str, str | None], options: Mapping[str, Any]
 ) -> dict[str, str]:
-    there = {} if options.get("tags_authoritative") else observed or {}
+    there = {} if is_whole(options, "tags_authoritative") else observed or {}
     tags = {**there, **wanted}
     return {name: value for name, value in sorted(tags.items()) if value is not None}
 
@@ -168,10 +169,10 @@ class Bucket(Resource):
         ),
     )
     options = {
-        "tags_authoritative": FLAG,
-        "lifecycle_authoritative": FLAG,
-        "notification_authoritative": FLAG,
-        "replication_authoritative": FLAG,
+        "tags_authoritative": AUTHORITATIVE,
+        "lifecycle_authoritative": AUTHORITATIVE,
+        "notification_authoritative": AUTHORITATIVE,
+        "replication_authoritative": AUTHORITATIVE,
         "force": FLAG,
     }
     unlocked = True

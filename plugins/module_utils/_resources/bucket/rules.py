@@ -21,6 +21,7 @@ from xml.sax.saxutils import escape
 from ..._api import limits
 from ..._api.errors import NotPossible
 from ..._engine.canonical import tag_texts, text
+from ..._engine.lists import is_whole
 
 Rule = Mapping[str, Any]
 _NOT_XML = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
@@ -58,13 +59,13 @@ def desired(entries: Sequence[Rule], canonical: Callable[[Rule], Rule]) -> Desir
 def merging(option: str) -> Callable[[Any, DesiredRules, Mapping[str, Any]], list[Rule]]:
     """Build the function that merges the desired rules with a bucket's existing rules.
 
-    option: the name of the module option that, if true, removes unlisted rules.
+    option: the name of the module option that, if false, keeps unlisted rules.
     """
 
     def merge_desired(
         observed: Sequence[Rule] | None, wanted: DesiredRules, options: Mapping[str, Any]
     ) -> list[Rule]:
-        return merge(observed or [], wanted.rules, wanted.removed, bool(options.get(option)))
+        return merge(observed or [], wanted.rules, wanted.removed, is_whole(options, option))
 
     return merge_desired
 
