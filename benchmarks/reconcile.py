@@ -48,7 +48,7 @@ import contextlib, io, json, resource, sys, time
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.oracle1.minio.plugins.modules import apply
 output, start, before = io.StringIO(), time.perf_counter(), time.process_time()
-with patch_module_args({**json.load(open(sys.argv[1])), "_ansible_check_mode": False, "_ansible_diff": False}):
+with patch_module_args({"_ansible_check_mode": False, "_ansible_diff": False, **json.load(open(sys.argv[1]))}):
     with contextlib.redirect_stdout(output), contextlib.suppress(SystemExit):
         apply.main()
 wall, cpu = time.perf_counter() - start, time.process_time() - before
@@ -118,13 +118,15 @@ def connection(there: Server) -> dict[str, Any]:
     }
 
 
-def inside(there: Server, wanted: dict[str, Any]) -> dict[str, Any]:
-    """Run the apply module in its own process, without ansible-playbook."""
+def inside(
+    there: Server, wanted: dict[str, Any], checkout: Path = ROOT, **options: Any
+) -> dict[str, Any]:
+    """Run the apply module of a checkout in its own process, without ansible-playbook."""
     arguments = there.directory / "arguments.json"
-    arguments.write_text(json.dumps({**connection(there), "manifest": wanted}))
+    arguments.write_text(json.dumps({**connection(there), "manifest": wanted, **options}))
     done = subprocess.run(
         [sys.executable, "-c", INSIDE, str(arguments)],
-        env={**os.environ, "PYTHONPATH": str(ROOT / "collections")},
+        env={**os.environ, "PYTHONPATH": str(checkout / "collections")},
         capture_output=True,
         text=True,
         check=False,
