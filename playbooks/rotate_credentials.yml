@@ -2,6 +2,19 @@
 # Rotate credentials. First increase their key version in minio_secret_generations, or set new values (docs/credentials.md).
 #   ansible-playbook playbooks/rotate_credentials.yml -i inventories/prod [-e '{"minio_accounts": [{"access_key": "a", "successor": "b"}]}']
 # If a run is interrupted, run it again to finish.
+- name: Check the key versions
+  hosts: minio_server
+  strategy: linear
+  gather_facts: false
+  become: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check the names in minio_secret_generations
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_configure
+        tasks_from: generations
+      tags: [always]
+
 - name: Deploy the new credentials
   ansible.builtin.import_playbook: deploy.yml
   vars:

@@ -34,7 +34,8 @@ modules:
   - plugins/module_utils/{_api,_common,_engine,_manifest,_node,_operations,_recovery,_report,_resources}/*
   - plugins/{action,modules}/*
   - plugins/plugin_utils/_manifest/*
-  - plugins/lookup/manifest_file.py
+  - plugins/lookup/{manifest_file,unknown_generations}.py
+  - plugins/plugin_utils/_secrets/accounts.py
   - roles/minio_{backup/files,configure,lb/templates/nginx,report}/*
   - roles/minio_lb/{files/minio_lb_acme.py,files/rules.yml,templates/nginx.conf.j2}
   - roles/minio_grafana/files/*
@@ -44,7 +45,7 @@ modules:
   - playbooks/{configure,credentials,heal,report,resync,rewind,status}.yml
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
-  - docs/{backup,buckets,configuration,load_balancer,replication,security}.md
+  - docs/{backup,buckets,configuration,credentials,load_balancer,replication,security}.md
   - docs/reference/own_playbooks.md
   - &emergencies "{docs/emergencies.md,tests/support/emergencies.py}"
 modules-awx:

@@ -18,14 +18,9 @@ from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
-from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.progress import Watched
-from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
-
-# Manifest section -> (the option that names an account, the prefix of its secret's name).
-# For example, the secret key of the user "ocr" is derived under the name "user:ocr".
-ACCOUNTS = {"users": ("name", "user"), "service_accounts": ("access_key", "service_account")}
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import accounts, derive
 
 
 class ActionModule(Watched):
@@ -35,6 +30,25 @@ class ActionModule(Watched):
     derives = False
     # Whether minio_drill applies to the manifest.
     drills = True
+    # Whether the module refuses retired secret keys.
+    guards = True
+    _secrets: derive.Secrets
+
+    def run(
+        self, tmp: str | None = None, task_vars: dict[str, Any] | None = None
+    ) -> dict[str, Any]:
+        result = super().run(tmp, task_vars)
+        if refused := result.pop("refused", None):
+            retired = set(refused["retired"])
+            result["generations"] = usable = {
+                name: accounts.usable_generation(self._secrets, name, current, retired)
+                for name, current in sorted(refused["current"].items())
+            }
+            line = json.dumps({**self._secrets.generations, **usable}, ensure_ascii=False)
+            result["msg"] += f". Write this line in the inventory: {derive.GENERATIONS}: {line}"
+            # Ansible prints the error from its own copy of the message, if there is one.
+            result.pop("exception", None)
+        return result
 
     def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
         given = super().arguments(task_vars)
@@ -54,8 +68,16 @@ class ActionModule(Watched):
             if derived:
                 told = {**task_vars, **({"minio_configure_secrets_dir": folder} if folder else {})}
                 secrets = derive.from_variables(told, self._templar, self._loader)
+                if self.guards:
+                    self._secrets = secrets
+                    given["derived"] = json.dumps(accounts.described(manifest, secrets))
+                for name in accounts.overruled(manifest, secrets):
+                    Display().warning(
+                        f"{derive.GENERATIONS} does not rotate {name}, which has a secret_key in "
+                        "the manifest: change that key, and remove the key version."
+                    )
                 update = self._templar.template(task_vars.get("minio_secret_update", False))
-                manifest = with_secrets(manifest, secrets, update=boolean(update))
+                manifest = accounts.with_secrets(manifest, secrets, update=boolean(update))
                 drill = self._templar.template(task_vars.get("minio_drill", False))
                 if self.drills and boolean(drill):
                     manifest = without_replication(manifest)
@@ -85,31 +107,3 @@ def without_replication(manifest: Mapping[str, Any]) -> dict[str, Any]:
     ]
     kept = {key: entries for key, entries in manifest.items() if key != "site_replication"}
     return {**kept, "buckets": buckets} if buckets else kept
-
-
-def with_secrets(
-    manifest: Mapping[str, Any], secrets: derive.Secrets, update: bool = False
-) -> dict[str, Any]:
-    """Return the manifest with a derived secret key for each account that has none.
-
-    An existing account is rotated to the derived key only if `update` is true or its key version is
-    above 1.
-    """
-    filled = dict(manifest)
-    for key, (name, kind) in ACCOUNTS.items():
-        if manifest.get(key):
-            filled[key] = [
-                _with_secret(entry, f"{kind}:{unescaped(entry.get(name))}", secrets, update)
-                for entry in manifest[key]
-            ]
-    return filled
-
-
-def _with_secret(
-    entry: Mapping[str, Any], name: str, secrets: derive.Secrets, update: bool
-) -> dict[str, Any]:
-    if entry.get("secret_key") or entry.get("state") == "absent":
-        return dict(entry)
-    renewed = update or secrets.generation(name) > 1
-    kept = {} if renewed else {"update_secret": "on_create"}
-    return {**kept, **entry, "secret_key": secrets.get(name)}

@@ -12,3 +12,4 @@ class ActionModule(apply.ActionModule):
     verbosity = 0
     derives = True
     drills = False
+    guards = False

@@ -43,11 +43,19 @@ options:
         C(minio_master_secret). The key is the value that P(oracle1.minio.secret#lookup) returns for
         C(user:NAME) or C(service_account:NAME), so every controller can compute it and none stores
         it.
-      - An existing account is rotated to the derived key if the server rejects that key, and either
+      - An existing account is rotated to the derived key if it has another one, and either
         C(minio_secret_generations) sets a higher key version for the account or
         C(minio_secret_update) is true.
+      - A derived key that was replaced, or whose account was removed, is not set again. The account
+        fails, and the error names the key version to write. The cluster remembers these keys in
+        policies named C(oracle1-state-retired-*), if the calling account may manage policies and
+        has C(admin:ExportIAM).
     type: bool
     default: false
+  derived:
+    description: Internal. The action plugin passes the fingerprints of the derived keys here.
+    type: json
+    version_added: 2.0.0
   secrets_dir:
     description:
       - Directory on the controller with secrets from release 0.1.0, one file per account. They take
@@ -239,9 +247,29 @@ results:
         are any.
       type: dict
       version_added: 2.0.0
+    rotated:
+      description: V(true) if the secret key of a user or service account is replaced.
+      type: bool
+      version_added: 2.0.0
+    removed_access_keys:
+      description: The access keys that are removed with a user's old secret key.
+      type: list
+      elements: str
+      version_added: 2.0.0
+    revoked_tokens:
+      description: The access keys of the temporary credentials that are revoked with it.
+      type: list
+      elements: str
+      version_added: 2.0.0
     pruned:
       description: V(true) if the object is not in the manifest and was selected by O(prune).
       type: bool
+generations:
+  description: For each account whose derived key was refused, the key version to write into
+    C(minio_secret_generations).
+  returned: when a derived key was replaced or removed earlier
+  type: dict
+  version_added: 2.0.0
 kept:
   description: Objects that are not in the manifest but that O(prune) must keep. They fail the task.
   returned: when O(prune) names a kind

@@ -103,6 +103,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+rotated:
+  description: V(true) if an existing secret key is replaced by another one.
+  returned: when the secret key is replaced
+  type: bool
+  version_added: 2.0.0
 service_account:
   description:
     - The service account's managed fields after the run, in the same format as the options. Empty
@@ -125,13 +130,14 @@ requests:
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import revocations
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import rotating
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.service_account import (
     SERVICE_ACCOUNT,
 )
 
 
 def main() -> None:
-    run(SERVICE_ACCOUNT, revocations.unconfirmed)
+    run(SERVICE_ACCOUNT, revocations.unconfirmed, around=rotating)
 
 
 if __name__ == "__main__":

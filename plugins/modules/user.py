@@ -40,6 +40,15 @@ options:
     type: str
     choices: [on_create, when_different, always]
     default: when_different
+  keep_access_keys:
+    description:
+      - Access keys (service accounts) of the user that survive a new secret key. The others are
+        removed and its temporary credentials are revoked, because whoever had the old secret key
+        could have made them.
+      - In a manifest, the keys that it lists as service accounts also survive.
+    type: list
+    elements: str
+    version_added: 2.0.0
   status:
     description: Whether the user can log in. New users are enabled by default.
     type: str
@@ -83,6 +92,24 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+rotated:
+  description: V(true) if an existing secret key is replaced by another one.
+  returned: when the secret key is replaced
+  type: bool
+  version_added: 2.0.0
+removed_access_keys:
+  description: The access keys that are removed with the old secret key.
+  returned: when the secret key is replaced
+  type: list
+  elements: str
+  version_added: 2.0.0
+revoked_tokens:
+  description: The access keys of the revoked temporary credentials. After a restart, a node lists
+    only those that it has seen since.
+  returned: when the secret key is replaced
+  type: list
+  elements: str
+  version_added: 2.0.0
 user:
   description:
     - The user's managed fields after the run, in the same format as the options. Empty if the user
@@ -111,11 +138,12 @@ requests:
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated, revocations
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import rotating
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.user import USER
 
 
 def main() -> None:
-    run(USER, revocations.unconfirmed, generated.leftovers)
+    run(USER, revocations.unconfirmed, generated.leftovers, rotating)
 
 
 if __name__ == "__main__":

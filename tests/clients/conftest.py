@@ -23,9 +23,9 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from ansible_collections.oracle1.minio.plugins.action.apply import with_secrets
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.accounts import with_secrets
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 from tests.releases import installed
 from tests.support import ROOT

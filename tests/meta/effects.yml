@@ -42,7 +42,7 @@ configure minio_configure:
   - [minio_configure_unlisted, drift, apply.unlisted, drift, check]
   - [minio_configure_prune, [users], apply.prune, [users]]
   - [minio_configure_manifest, {buckets: [{name: photos, replication: [{id: far}]}]}, standby.action, claim]
-  - [minio_secret_update, true, apply.manifest, '"update_secret": "when_different"', user]
+  - [minio_secret_update, true, apply.manifest, '[{"name": "ocr", "secret_key"', user]
   - [minio_secret_generations, {"user:ocr": 2}, apply.manifest, '"secret_key": "kYCGcX8ld520Qe9oLrX7XGryior6BNaXWugy9roP"', user]
   - [minio_tls_ca_file, &ca tests/unit/former/released/.pki/ca.crt, apply.ca_content, BEGIN CERTIFICATE, own_tls]
 

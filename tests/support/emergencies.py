@@ -11,10 +11,19 @@ import shlex
 from tests.support import ROOT
 
 
+def section(heading: str, page: str = "emergencies") -> str:
+    text = (ROOT / f"docs/{page}.md").read_text().replace("\\\n", "")
+    return text.split(f" {heading}\n", 1)[1].partition("\n## ")[0]
+
+
+def lines(text: str) -> list[str]:
+    """Return the commands of a section."""
+    return re.findall(r"^ {4}(\S.*)", text, re.MULTILINE)
+
+
 def commands(heading: str, names: dict[str, str] | None = None) -> list[list[str]]:
     """Return the words of each command below a heading, with `names` in place of the examples."""
-    page = (ROOT / "docs/emergencies.md").read_text().replace("\\\n", "")
-    section = page.split(f" {heading}\n", 1)[1].partition("\n## ")[0]
+    text = section(heading)
     for example, name in (names or {}).items():
-        section = section.replace(example, name)
-    return [shlex.split(line) for line in re.findall(r"^ {4}(\S.*)", section, re.MULTILINE)]
+        text = text.replace(example, name)
+    return [shlex.split(line) for line in lines(text)]

@@ -10,6 +10,7 @@ import pytest
 
 from tests.resilience.rows import dropped
 from tests.support import ROOT
+from tests.support.collection.credentials import forget_retired
 from tests.support.emergencies import commands
 from tests.support.scenario.changes import MACHINES, clients, holders
 from tests.support.scenario.hosts import INVENTORIES, SCENARIO, ssh
@@ -69,6 +70,7 @@ def test_new_master_secret_takes_the_cluster_over_with_its_objects(typed, s3):
     assert "emergencies.md#the-vault-is-lost" in typed(check, *new, fails=True).text
     # The second round returns to the scenario's own secret.
     for secret in (new, ()):
+        forget_retired(MACHINES.mc)
         for step in steps:
             typed(step, *secret)
         assert MACHINES.mc("cat", "oracle1/oracle1-cache/before-the-loss") == "kept"

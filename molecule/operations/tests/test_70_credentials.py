@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import ssl
 
-from tests.support.collection.credentials import secret
+from tests.support.collection.credentials import forget_retired, secret
 from tests.support.scenario.hosts import API, LAB, NODES, ssh
 from tests.support.scenario.playbooks import interrupt, play
 
@@ -47,12 +47,15 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
         "svcacct",
         "add",
         "oracle1",
-        "edge",
+        "ocr",
         "--access-key",
         "device-1",
         "--secret-key",
         "device-secret",
     )
+    made = ("made-by-edge", "secret-of-the-key")
+    keys = ("--access-key", made[0], "--secret-key", made[1])
+    cluster.mc("admin", "user", "svcacct", "add", "oracle1", "edge", *keys)
     old, new, shown = secret("root"), secret("root", 2), certificates()
 
     # Kill the playbook after it has written the new credentials on every node, but before any node has restarted.
@@ -88,6 +91,7 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
     ):
         assert cluster.refusals(*account) == {""}
     assert cluster.refusals("edge", secret("user:edge")) == {"SignatureDoesNotMatch"}
+    assert cluster.refusals(*made) == {"InvalidAccessKeyId"} and made[0] in run.text
     assert (
         cluster.boto3().get_object(Bucket=bucket, Key="before")["Body"].read() == b"written before"
     )
@@ -99,5 +103,6 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
         "InvalidAccessKeyId"
     } and cluster.refusals(*successor) == {""}
     # Restore the original credentials for later tests.
+    forget_retired(lambda *argv: cluster.mc(*argv).stdout)
     assert play("rotate_credentials", "-e", "minio_secret_update=true").status == 0
     cluster.secret_key = old

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from typing import Any, Callable
 
@@ -118,11 +119,13 @@ def run(
     resource: Resource,
     confirm: Callable[[Client, list[Outcome]], str] | None = None,
     leftovers: Callable[[Client, list[Outcome]], list[Wanted]] | None = None,
+    around: Callable[[Client, list[Outcome], bool], AbstractContextManager[None]] | None = None,
 ) -> None:
     """Run the Ansible module for a resource type, such as bucket: read, plan, write, verify.
 
     confirm: returns an error for a change that was made, or "".
     leftovers: returns the removals of other objects that the planned change makes useless.
+    around: surrounds the write, also in check mode, and may add notes or an error to the outcome.
     """
     read = partial(understood, resource, renamed=True)
     module = start(resource.spec(renamed=True), kind=Module, read=read)
@@ -149,14 +152,16 @@ def run(
                 )
         elif obstacle:
             raise obstacle
-        elif planned.changed:
-            observed, planned = write(client, wanted, observed, planned)
-            if planned.changed:
-                settle([wanted])
-                planned = verify(client, client, wanted, observed, planned)
+        first = Outcome(wanted, planned, observed=observed)
+        with around(client, [first], module.check_mode) if around else nullcontext():
+            if planned.changed and not module.check_mode:
+                observed, planned = write(client, wanted, observed, planned)
+                if planned.changed:
+                    settle([wanted])
+                    planned = verify(client, client, wanted, observed, planned)
         for removal in () if module.check_mode else useless:
             _remove(client, removal)
-        notes = resource.notes(client, wanted, observed, planned)
+        notes = {**resource.notes(client, wanted, observed, planned), **first.notes}
     except Problem as problem:
         module.fail_json(msg=str(problem))
     outcome = Outcome(wanted, planned)
@@ -174,6 +179,6 @@ def run(
         result["removed_entries"] = entries
     if module._diff:
         result["diff"] = outcome.diff
-    if failure:
+    if failure := ". ".join(str(text) for text in (first.error, failure) if text):
         module.fail_json(msg=failure, **result)
     module.exit_json(**result)

@@ -12,6 +12,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from functools import partial
 from typing import Any, Callable, cast
 
@@ -31,7 +32,9 @@ from .._resources import generated, revocations
 from .._resources.bucket.resource import BUCKET
 from .._resources.iam import IDENTITIES
 from .._resources.policy import POLICY
+from .._resources.rotation import rotating
 from . import grants
+from .derived import Derived
 from .directory import guard_switch, postpone, translate
 from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
@@ -72,6 +75,7 @@ def reconcile(
     concurrency: int,
     progress: Progress,
     pruning: Pruning | None = None,
+    derived: Derived | None = None,
 ) -> tuple[list[Outcome], Snapshot]:
     """Read, plan and write all resources of a manifest.
 
@@ -80,7 +84,8 @@ def reconcile(
     Outcomes are in input order, followed by the pruned objects. For `how`, see survey(). Check mode
     stops after planning.
     """
-    with ThreadPoolExecutor(max_workers=concurrency) as threads:
+    derived = derived or Derived()
+    with ThreadPoolExecutor(max_workers=concurrency) as threads, ExitStack() as around:
 
         def each(function: Callable[[Outcome], None], some: Iterable[Outcome]) -> None:
             # list() waits for all threads to finish.
@@ -94,8 +99,10 @@ def reconcile(
         source = survey(client, desired, how, pruning.kinds if pruning else ())
         outcomes = [Outcome(wanted, NOTHING) for wanted in desired]
         translate(source, outcomes)
+        derived.read(source, outcomes)
         progress.begin("read", len(outcomes))
         each(progress.counted(partial(_plan, source)), outcomes)
+        derived.refuse(outcomes)
         targets = awaited(source, outcomes)
         waiting = waiting_for(targets, outcomes)
         # Check mode shows the rules that are written after the restart.
@@ -112,11 +119,13 @@ def reconcile(
             if outcome.wanted.present
         }
         each(partial(_check_references, source, promised), outcomes)
+        around.enter_context(rotating(client, outcomes, check_mode, keep, threads.map))
         if check_mode:
             _check_removals(source, outcomes)
             each(partial(_note, source), outcomes)
             _postpone(outcomes, waiting)
             return outcomes, source
+        derived.record(client)
         progress.begin("written", sum(map(_is_due, outcomes)))
         for due in _rounds(outcomes):
             # A policy is read again before its removal, with its holders. One survey serves all.
@@ -299,6 +308,7 @@ def options() -> dict[str, dict[str, Any]]:
         "manifest": {"type": "dict", "options": arguments()},
         "manifest_file": {"type": "path"},
         "derive_secrets": {"type": "bool", "default": False, "no_log": False},
+        "derived": {"type": "json"},
         "secrets_dir": {"type": "path", "no_log": False},
         "concurrency": {"type": "int", "default": 8},
         "observe": {"type": "str", "choices": ["auto", "bulk", "single"], "default": "auto"},
@@ -319,6 +329,8 @@ def run() -> None:
     pruning = Pruning(
         params["prune"], params["prune_empty"], params["prune_force"], params["prune_keep"]
     )
+    derived = Derived(**json.loads(params.pop("derived") or "{}"))
+    refused: dict[str, Any] = {}
     client: Client | None = None
     source: Snapshot | None = None
     unreachable: Unreachable | None = None
@@ -346,7 +358,9 @@ def run() -> None:
                 params["concurrency"],
                 Progress(params["progress_path"]),
                 pruning,
+                derived,
             )
+            refused = derived.result(client)
             if audits:
                 everything = survey(client, (), params["observe"], PRUNABLE)
                 unlisted = list(Unlisted(everything, outcomes, pruning.keep))
@@ -357,7 +371,7 @@ def run() -> None:
     unconfirmed = (
         revocations.unconfirmed(client, outcomes) if client and not module.check_mode else ""
     )
-    result = report(outcomes)
+    result = {**report(outcomes), **refused}
     # In the result's `invocation`, replace the manifest with its number of entries: returning a
     # large manifest would take most of the run time.
     shown = {**params, "manifest": f"{len(outcomes)} objects"}

@@ -42,7 +42,10 @@ class User(Account):
         Field("status", STATUS),
         Field("policies", NAMES, _policies, replacing("policies_authoritative")),
     )
-    options = {"policies_authoritative": AUTHORITATIVE}
+    options = {
+        "policies_authoritative": AUTHORITATIVE,
+        "keep_access_keys": {**NAMES, "no_log": False},
+    }
     renamed = {"secret_key": "user_secret_key"}
     unlocked = True
     after = ("policy",)

@@ -33,6 +33,7 @@ class Summary:
     removals: dict[str, list[str]] = field(default_factory=dict)
     restarts: dict[str, list[str]] = field(default_factory=dict)
     pending: list[str] = field(default_factory=list)
+    rotations: list[str] = field(default_factory=list)
 
     def add(
         self,
@@ -56,6 +57,7 @@ class Summary:
             for option, names in entries.items():
                 self.removals.setdefault(f"the {option} of {subject}", []).extend(names)
         title = task.rpartition(" : ")[2].rpartition(" | ")[2]
+        self.rotations += _rotations(module, result)
         if restarted := _restarted(module, result):
             for unit in restarted:
                 self.restarts.setdefault(unit, []).append(host)
@@ -77,6 +79,8 @@ class Summary:
             for place, names in self.removals.items()
         ]
         lines += [f"{restarted} {unit}: {_some(hosts)}" for unit, hosts in self.restarts.items()]
+        rotated = "Would rotate" if self.check_mode else "Rotated"
+        lines += [f"{rotated} the secret key of {text}" for text in self.rotations]
         return (lines or [f"{changed} nothing."]) + self.pending
 
 
@@ -110,6 +114,24 @@ def _restarted(module: str, result: Mapping[str, Any]) -> list[str]:
         return [str(result["name"])]
     command = result.get("cmd") or []
     return [str(command[-1])] if command[:2] == ["systemctl", "restart"] else []
+
+
+def _rotations(module: str, result: Mapping[str, Any]) -> list[str]:
+    """Name each account that got another secret key, and what ends with the old one."""
+    kind = module.rpartition(".")[2]
+    entries = result.get("results", []) if "counts" in result else []
+    if result.get("rotated") and kind in ("user", "service_account"):
+        name = result[kind].get("name" if kind == "user" else "access_key")
+        entries = [{**result, "kind": kind, "name": name}]
+    texts = []
+    for one in (one for one in entries if one.get("rotated")):
+        text = f"{one['kind'].replace('_', ' ')} {one['name']}"
+        if keys := one.get("removed_access_keys"):
+            text += f"; this removes its access keys {', '.join(keys)}"
+        if tokens := one.get("revoked_tokens"):
+            text += f"; this revokes its temporary credentials {_some(tokens)}"
+        texts.append(text)
+    return texts
 
 
 def _objects(module: str, result: Mapping[str, Any], arguments: Mapping[str, Any]) -> list[str]:

@@ -80,8 +80,8 @@ class Secrets:
     def generation(self, name: str) -> int:
         return int(self.generations.get(name, 1))
 
-    def get(self, name: str, length: int = LENGTH) -> str:
-        generation = self.generation(name)
+    def get(self, name: str, length: int = LENGTH, generation: int | None = None) -> str:
+        generation = self.generation(name) if generation is None else generation
         kept = self.former.secret(name) if self.former and generation == 1 else ""
         return kept or secret(self.master, self.cluster, name, generation, length)
 

@@ -73,7 +73,11 @@ __minio_backup_policy:
       Action: [admin:ConfigUpdate, admin:ExportBucketMetadata, admin:ExportIAM]
 __minio_backup_manifest:
   policies: [{name: "{{ __minio_backup_account }}", policy: "{{ __minio_backup_policy }}"}]
-  users: [{name: "{{ __minio_backup_account }}", policies: ["{{ __minio_backup_account }}"], update_secret: when_different}]
+  users:
+    - name: "{{ __minio_backup_account }}"
+      policies: ["{{ __minio_backup_account }}"]
+      # Given, so that it is not refused as retired when the backups are turned on again.
+      secret_key: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_backup_account) }}"
 
 __minio_backup_settings:
   name: cluster

@@ -24,7 +24,8 @@ argument_specs:
           - >-
             Key version of each generated credential, starting at 1. Raise a number to rotate that credential, for example V({root: 2, "user:ocr":
             3}).
-          - The keys are the names that P(oracle1.minio.secret#lookup) takes.
+          - The keys are the names that P(oracle1.minio.secret#lookup) takes. A name that is no credential stops C(configure.yml) and
+            C(rotate_credentials.yml).
         type: dict
         default: {}
       minio_secret_update:

@@ -71,6 +71,10 @@ argument_specs:
     short_description: Internal. Show an account's credentials, or write them to a file or a client folder
     description: For the roles and playbooks of this collection.
 
+  generations:
+    short_description: Internal. Reject a key version that belongs to no credential
+    description: For the roles and playbooks of this collection.
+
   claim:
     short_description: Internal. Reject replication into another cluster's backup
     description: For the roles and playbooks of this collection.

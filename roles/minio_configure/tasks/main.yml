@@ -1,4 +1,7 @@
 ---
+- name: Check the key versions
+  ansible.builtin.import_tasks: generations.yml
+
 - name: Check the replication targets
   ansible.builtin.import_tasks: claim.yml
 

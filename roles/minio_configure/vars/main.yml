@@ -4,6 +4,13 @@ __minio_configure_names: "{{ query('ansible.builtin.varnames', '^minio_configure
 # The manifest variables, as {name: value}.
 __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.builtin.vars', *__minio_configure_names))) }}"
 
+# The monitoring and backup accounts and their policies. Other roles manage them, so they are never pruned.
+__minio_configure_others: [prometheus, oracle1-prometheus, oracle1-backup]
+# An error for each name in minio_secret_generations that is no credential.
+__minio_configure_unknown: >-
+  {{ query('oracle1.minio.unknown_generations', *(__minio_configure_accounts | list + __minio_configure_others | map('regex_replace', '^', 'user:')
+  + minio_accounts | default([]) | map(attribute='successor', default='') | map('regex_replace', '^', 'service_account:'))) }}
+
 # Whether the run changed a setting that MinIO reads only at startup.
 __minio_configure_restart: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
@@ -18,7 +25,7 @@ __minio_configure_logins:
 __minio_configure_grafana: "{{ minio_grafana_admin_password | default(lookup('oracle1.minio.secret', 'grafana')) }}"
 __minio_configure_credential: >-
   {{ __minio_configure_logins[minio_credentials] if minio_credentials in __minio_configure_logins else
-  {'endpoint': minio_api_endpoint, 'access_key': minio_credentials | split(':') | last, 'ca': __minio_ca,
+  {'endpoint': minio_api_endpoint, 'access_key': minio_credentials | split(':', 1) | last, 'ca': __minio_ca,
   'secret_key': __minio_configure_accounts[minio_credentials] or lookup('oracle1.minio.secret', minio_credentials)} }}
 __minio_configure_region: "{{ minio_server_settings | oracle1.minio.site_region(__minio_configure_parts | combine(__minio_manifest_file)) }}"
 __minio_configure_folder: >-

@@ -34,6 +34,7 @@
 
     - name: accounts | Create the successor accounts with the same permissions
       oracle1.minio.apply:
+        derive_secrets: true
         manifest:
           service_accounts: "{{ [__minio_accounts_old | first | combine(__minio_accounts_new)] if __minio_accounts_old else [] }}"
       loop: "{{ [] if minio_accounts_retire | bool else minio_accounts }}"
@@ -43,7 +44,6 @@
       vars:
         __minio_accounts_new:
           access_key: "{{ __minio_accounts_pair.successor }}"
-          secret_key: "{{ lookup('oracle1.minio.secret', 'service_account:' ~ __minio_accounts_pair.successor) }}"
         __minio_accounts_old: "{{ __minio_accounts_listed.manifest.service_accounts | selectattr('access_key', 'eq', __minio_accounts_pair.access_key) }}"
 
     - name: accounts | Remove the replaced accounts

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Callable
+
 import yaml
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
@@ -20,6 +23,14 @@ CLUSTER, USER = "oracle1", "oracle1-root"
 def secret(name: str, generation: int = 1) -> str:
     """Return the derived secret of an account, such as "root" or "user:ocr"."""
     return derive.secret(MASTER, CLUSTER, name, generation)
+
+
+def forget_retired(mc: Callable[..., str]) -> None:
+    """Let a shared cluster take its first secrets again. `mc` returns a command's output."""
+    for name in set(
+        re.findall(r"oracle1-state-retired-\w+", mc("admin", "policy", "ls", "oracle1"))
+    ):
+        mc("admin", "policy", "rm", "oracle1", name)
 
 
 def ca_certificate(generation: int = 1) -> str:

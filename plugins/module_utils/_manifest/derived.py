@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Refuse to give an account a derived secret key that the cluster has retired."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from .._api.client import Client
+from .._api.errors import NotPossible
+from .._engine.model import Outcome, Plan
+from .._engine.source import Source
+from .._resources import exports, retired
+from .._resources.account import Account
+
+
+@dataclass
+class Derived:
+    """What the action plugin knows of the derived secret keys, as fingerprints.
+
+    names: the credential's name, such as user:ocr, of each secret that the manifest does not give.
+    implied: those of them whose entry leaves update_secret to the action plugin.
+    superseded: the secrets that the inventory has replaced, such as earlier key versions.
+    """
+
+    names: Mapping[str, str] = field(default_factory=dict)
+    implied: Collection[str] = ()
+    superseded: Collection[str] = ()
+    _retired: set[str] = field(default_factory=set, init=False)
+    _refused: dict[str, str] = field(default_factory=dict, init=False)
+
+    def read(self, source: Source, outcomes: Sequence[Outcome]) -> None:
+        """Before the plan: have each retired secret compared, so that its return is noticed."""
+        if self.names or self.superseded:
+            self._retired = retired.read(source)
+        suspects = self._retired.intersection(self.implied)
+        for outcome in outcomes:
+            if suspects and _fingerprint(outcome) in suspects:
+                options = {**outcome.wanted.options, "update_secret": "when_different"}
+                outcome.wanted = replace(outcome.wanted, options=options)
+
+    def refuse(self, outcomes: Sequence[Outcome]) -> None:
+        """After the plan: fail each account that would get a retired secret."""
+        for outcome in (one for one in outcomes if one.plan.send_secret):
+            mark = _fingerprint(outcome)
+            if mark in self._retired and mark in self.names:
+                self._refused[self.names[mark]] = outcome.wanted.name
+                outcome.plan = Plan(outcome.plan.before, outcome.plan.before)
+                outcome.error = NotPossible(
+                    "its derived secret key was replaced or removed earlier, and would work again: "
+                    f"raise {self.names[mark]} in minio_secret_generations, or set secret_key",
+                    subject=outcome.wanted.subject,
+                )
+
+    def record(self, client: Client) -> None:
+        """Retire the superseded secrets, also those that an earlier release has replaced."""
+        retired.add(client, set(self.superseded) - self._retired)
+
+    def result(self, client: Client) -> dict[str, Any]:
+        """Return what the action plugin needs to name a key version for each refused account."""
+        if not self._refused:
+            return {}
+        accounts = exports.accounts(client) or {}
+        current = {
+            name: retired.if_derived(accounts.get(key, {}).get("secretKey", ""))
+            for name, key in self._refused.items()
+        }
+        return {"refused": {"current": current, "retired": sorted(self._retired)}}
+
+
+def _fingerprint(outcome: Outcome) -> str:
+    wanted = outcome.wanted
+    has_key = isinstance(wanted.resource, Account) and wanted.secret is not None
+    return exports.fingerprint(wanted.secret) if has_key else ""
