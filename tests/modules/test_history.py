@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,8 @@ from tests.support.s3 import must
 from tests.support.server import Server, equipped
 
 KINDS = ["buckets", "policies", "users", "groups", "service_accounts"]
+# The start of the access keys that users make themselves.
+OWN = "own-key-"
 REQUESTS = {
     "read": ("GET", "/stored"),
     "list": ("GET", ""),
@@ -37,7 +40,7 @@ def replica(second: Server) -> dict[str, str]:
     }
 
 
-def tried(server: Server, keys: tuple[str, str] | None) -> Rights:
+def tried(server: Server, keys: Any) -> Rights:
     """Return the requests that the server allows with these keys."""
     rights = set()
     for bucket in BUCKETS:
@@ -48,17 +51,46 @@ def tried(server: Server, keys: tuple[str, str] | None) -> Rights:
     return rights
 
 
-def wrong_access(server: Server, step: Step, issued: list[tuple[str, str]]) -> Iterator[str]:
+@dataclass(frozen=True)
+class Issued:
+    """Credentials, and the secret of the manifest whose permissions they have."""
+
+    kind: str
+    keys: tuple[str, ...]
+    origin: tuple[str, str]
+
+
+def made_by_a_user(server: Server, step: Step, number: int) -> Iterator[Issued]:
+    """Let a user make temporary credentials and an access key that no manifest lists."""
+    logins = [(name, user["secret_key"]) for name, user in step.objects["users"].items()]
+    able = [one for one in logins if step.rights(*one) and server.signs(*one)]
+    for login in able[number % len(able) :][:1] if able else ():
+        role = {"RoleArn": "arn:minio:iam:::role/any", "RoleSessionName": "history"}
+        token = server.boto3(*login, service="sts").assume_role(**role)["Credentials"]
+        keys = token["AccessKeyId"], token["SecretAccessKey"], token["SessionToken"]
+        yield Issued("token", keys, login)
+        name, secret = f"{OWN}{number}", f"secret-of-own-key-{number}"
+        options = {"account_access_key": name, "account_secret_key": secret}
+        account = {"access_key": login[0], "secret_key": login[1]}
+        result = runner(server)("service_account", {**account, **options})
+        assert not result.get("failed"), result["msg"]
+        yield Issued("own key", (name, secret), login)
+
+
+def wrong_access(
+    server: Server, step: Step, issued: Iterable[Issued], pruned: set[Issued]
+) -> Iterator[str]:
     for bucket in BUCKETS:
         must(server.nodes.put(1, f"/{bucket}/stored", b"content"))
-    current = [one.get("secret_key") for entries in step.entries().values() for one in entries]
-    for keys in (None, *issued):
-        expected = step.rights(*keys) if keys else step.anonymous_rights()
-        found, who = tried(server, keys), "anybody"
-        if keys:
-            is_listed = keys[0] in (*step.objects["users"], *step.objects["service_accounts"])
-            state = "current" if keys[1] in current else "replaced" if is_listed else "removed"
-            who = f"the {state} secret of {keys[0]}"
+    accounts = {**step.objects["users"], **step.objects["service_accounts"]}
+    cases = [("anybody", tried(server, None), step.anonymous_rights())]
+    for one in issued:
+        name, secret = one.origin
+        now = accounts.get(name, {}).get("secret_key")
+        state = "current" if now == secret else "replaced" if now else "removed"
+        expected = set() if one in pruned else step.rights(name, secret)
+        cases.append((f"the {state} {one.kind} of {name}", tried(server, one.keys), expected))
+    for who, found, expected in cases:
         if found - expected:
             yield f"{who} may still {sorted(found - expected)}"
         if expected - found:
@@ -79,6 +111,7 @@ def exported(server: Server) -> dict[str, dict[str, Any]]:
         f"{kind} {entry.get('access_key') or entry['name']}": entry
         for kind, entries in manifest.items()
         for entry in entries
+        if not entry.get("access_key", "").startswith(OWN)
     }
 
 
@@ -105,14 +138,23 @@ def test_cluster_depends_only_on_the_last_manifest(
     tmp_path: Path, replica: dict[str, str], seed: int, count: int
 ) -> None:
     faults: list[str] = []
-    issued: dict[tuple[str, str], None] = {}
+    issued: dict[Issued, None] = {}
+    pruned: set[Issued] = set()
     with equipped(tmp_path / "used") as used, equipped(tmp_path / "fresh") as fresh:
         for number, step in enumerate(History(seed, replica).steps(count), start=1):
             for kind in ("users", "service_accounts"):
-                accounts = step.objects[kind].items()
-                issued.update({(name, entry["secret_key"]): None for name, entry in accounts})
-            found = [*applied(runner(used), step.options), *wrong_access(used, step, list(issued))]
+                for name, entry in step.objects[kind].items():
+                    login = name, entry["secret_key"]
+                    issued[Issued("secret", login, login)] = None
+            if "service_accounts" in step.options["prune"]:
+                pruned.update(one for one in issued if one.kind == "own key")
+            found = [
+                *applied(runner(used), step.options),
+                *wrong_access(used, step, issued, pruned),
+            ]
             faults += [f"step {number}: {fault}" for fault in found]
+            if number < count:
+                issued.update(dict.fromkeys(made_by_a_user(used, step, number)))
         result = runner(fresh)("apply", {"manifest": step.entries()})
         assert not result.get("failed"), result["msg"]
         faults += differences(used, fresh)
