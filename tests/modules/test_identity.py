@@ -8,6 +8,7 @@ from __future__ import annotations
 import http.server
 import importlib
 import threading
+import time
 from typing import Any
 
 import pytest
@@ -155,6 +156,22 @@ def test_openid_module_reports_that_a_restart_is_needed_until_the_server_restart
     for name in ("_", "partners"):
         result = run("openid", {"name": name, "state": "absent"})
         assert (result["changed"], result["restart_needed"]) == (False, False)
+
+
+def test_changed_openid_client_secret_needs_one_restart(converge, run, server, provider):
+    def store(secret: str) -> tuple[bool, bool]:
+        entry = {"config_url": provider, "client_id": "rotated", "role_policy": ["writeonly"]}
+        result = converge("openid", {**entry, "name": "rotated", "client_secret": secret})
+        return result["changed"], result["restart_needed"]
+
+    for secret in ("the first secret", "the-second-secret"):
+        assert store(secret) == (True, True)
+        assert store(secret) == (False, True)
+        time.sleep(2)  # The server's start is known only to the second.
+        server.restart()
+        assert store(secret) == (False, False)
+    run("openid", {"name": "rotated", "state": "absent"})
+    server.restart()
 
 
 def test_changed_ldap_bind_password_is_sent(run, server, directory):

@@ -233,10 +233,10 @@ def test_enabling_sso_fails_if_an_existing_account_would_lose_access(tmp_path, d
         "service_accounts": [{"access_key": "device", "secret_key": PASSWORD, "user": "parent"}],
     }
     careless = [*map(user, ("member", "parent", "more")), {"name": "secretless"}]
-    careless += [user("rotated", secret_key=PASSWORD)]
+    careless += [user("rotated", secret_key=PASSWORD, update_secret="on_create")]
     cured = [user("member", policies=["writeonly"]), user("more", policies=["readonly"])]
     cured += [user("parent"), user("secretless"), {"name": "stray", "state": "absent"}]
-    cured += [user("rotated", secret_key=PASSWORD, update_secret="when_different")]
+    cured += [user("rotated", secret_key=PASSWORD)]
     with running(tmp_path) as server:
 
         def switch(check: bool, **manifest: Any) -> dict[str, Any]:
