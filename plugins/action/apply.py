@@ -52,6 +52,10 @@ class ActionModule(Watched):
 
     def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
         given = super().arguments(task_vars)
+        # The module's reader does not get these options as they were written.
+        for name in ("manifest", "manifest_file", "derive_secrets"):
+            if given.get(name, True) in (None, "", []):
+                raise AnsibleError(f"{name} is empty: give a value, or leave the option out")
         try:
             folder = given.pop("secrets_dir", None)
             derived = boolean(given.pop("derive_secrets", self.derives)) or bool(folder)

@@ -40,10 +40,8 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import (
-    MAX_BYTES,
-    TOO_LARGE,
-)
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.documents import MAX_BYTES
+from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import TOO_LARGE
 
 _VAULT = b"$ANSIBLE_VAULT"
 # Factor by which ansible-vault enlarges a file, because it hex-encodes twice and adds line breaks.

@@ -36,6 +36,8 @@ options:
       - The file is not templated. Put values that need templating, such as a secret from a
         variable, in O(manifest). The two are merged. An object may appear in both if its options do
         not conflict.
+      - A value can have the tag C(!vault), or C(!unsafe) if it contains C({{). An empty file is
+        rejected.
     type: path
   derive_secrets:
     description:

@@ -406,7 +406,6 @@ options:
       - A bucket without rules follows C(cors_allow_origin) of the server's subsystem C(api), which
         allows every origin by default.
       - Needs the patched server. Other servers reject the write, which check mode cannot predict.
-      - Before 1.2.0 only an empty value was accepted.
     type: list
     elements: dict
     suboptions:

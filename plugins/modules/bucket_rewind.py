@@ -31,7 +31,8 @@ options:
     type: str
     required: true
   prefix:
-    description: Restore only keys that begin with this prefix.
+    description: Restore only keys that begin with this prefix. For all keys, leave it out; an empty
+      value is rejected.
     type: str
     default: ""
   key:

@@ -129,8 +129,7 @@ table:
 """
 
 import json
-
-from ansible.module_utils.basic import AnsibleModule
+from functools import partial
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api import client as client_module
 from ansible_collections.oracle1.minio.plugins.module_utils._api.connection import (
@@ -138,6 +137,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.connection impo
     arguments,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import Module
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.validation import checked
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
     protection,
     remotes,
@@ -165,7 +166,6 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_s
 )
 
 SPEC = {
-    **CONNECTION,
     "bucket": {"type": "str", "default": "oracle1-verify"},
     "nodes": {"type": "list", "elements": "str", "required": True},
     "drives": {"type": "int", "required": True},
@@ -183,7 +183,7 @@ SPEC = {
 
 
 def main() -> None:
-    module = AnsibleModule(argument_spec=SPEC)
+    module = Module(partial(checked, SPEC), argument_spec={**CONNECTION, **SPEC})
     params = module.params
     if client_module.LIBRARY_ERROR:
         module.fail_json(

@@ -60,6 +60,7 @@ preflight minio_preflight:
   - [minio_preflight_min_memory, 64, failure, memory (needs 64, limit]
   - [minio_preflight_min_capacity, 5000, failure, storage (needs 5000, limit]
   - [minio_preflight_clock_skew, 20, failure, not Nothing was changed, skewed]
+  - [minio_preflight_keep_master_secret, true, failure, not Nothing was changed, stray_master blank limit]
   - [minio_preflight_key_moved, true, failure, not Nothing was changed, encrypted other_kms limit]
   - [minio_preflight_accept_advisories, [DATA-38], debug.msg, not DATA-38, unpatched limit]
 

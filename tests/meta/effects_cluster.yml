@@ -71,6 +71,8 @@ successor: {vars: {minio_accounts: [{access_key: old, successor: new}]}}
 no_repository: {results: {uri: {status: -1}}}
 small: {results: {host_facts: {facts: {cores: 1}}}}
 skewed: {hosts: {minio2: {results: {host_facts: {facts: {time: {start: 1010.5, end: 1010.6}}}}}}}
+stray_master: {vars: {minio_master_secret: "kV4v0m7sQp2XzR9cWb1LtY6nHd3FgJ8aUe5i\n"}}
+blank: {results: {host_facts: {facts: {cluster: "", release: null}}}}
 other_kms: {results: {host_facts: {facts: {encryption: {service: KES}}}}}
 newer: {vars: {minio_release: RELEASE.2025-09-07T16-13-09Z}, results: {server_info: {running_release: RELEASE.2026-02-12T20-18-48Z}}}
 unknown: {results: {server_info: {running_release: RELEASE.2020-01-01T00-00-00Z}}}

@@ -97,7 +97,7 @@ def test_job_definition_generated_by_mc_is_accepted(run, server, bucket):
     definition = yaml.safe_load(server.text("batch", "generate", "s3", "expire"))["expire"]
     definition.update(bucket=bucket, prefix="tmp/", rules=definition["rules"][:1])
     definition.pop("notify")
-    for condition in ("name", "olderThan", "createdBefore", "tags", "metadata", "size"):
+    for condition in ("name", "olderThan", "createdBefore", "tags", "metadata", "size", "purge"):
         definition["rules"][0].pop(condition)
     assert run("batch_job", {"expire": definition})["batch_job"]["objects"] == 6
 

@@ -479,12 +479,6 @@ def test_bucket_with_object_lock_is_removed_only_when_it_is_empty(converge, run,
     converge("bucket", {"name": empty, "state": "absent"})
 
 
-def test_invalid_bucket_name_fails_with_the_servers_error(run, server):
-    result = run("bucket", {"name": "ab"})
-    assert result["failed"] and result["msg"].startswith("bucket ab: cannot ")
-    assert "InvalidBucketName" in result["msg"]
-
-
 # A few invalid options that the module must reject. tests/unit/engine/test_rejected_input.py has the full set.
 REFUSED = [
     (
@@ -552,7 +546,7 @@ def test_invalid_bucket_options_are_rejected_before_any_write(run, server, desir
     )
 
 
-@pytest.mark.parametrize("name", ["", ".", "..", "bucket/key"])
+@pytest.mark.parametrize("name", ["ab", ".", "..", "bucket/key"])
 def test_name_that_addresses_no_bucket_is_rejected_before_any_request(run, server, name):
     sent = len(server.wire.requests)
     result = run("bucket", {"name": name, "access": "public-read"})

@@ -169,10 +169,9 @@ def test_setting_cors_rules_on_an_unpatched_server_fails_and_explains_the_fix(ol
     assert "minio_release_corrections" in result["msg"] and "HTTP 501" in result["msg"]
 
 
-@pytest.mark.parametrize("empty", [[], {}, "", None])
 def test_bucket_without_cors_rules_can_be_managed_on_a_server_without_cors_support(
-    old: Server, empty: Any
+    old: Server,
 ) -> None:
     name, run = old.new(), runner(old)
-    converger(run)("bucket", {"name": name, "cors": empty})
+    converger(run)("bucket", {"name": name, "cors": []})
     assert {"name": name} in round_trip(run, kinds=["buckets"])["manifest"]["buckets"]

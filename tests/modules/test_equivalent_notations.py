@@ -98,7 +98,11 @@ TAGS = some.dictionaries(
 )
 SCOPES = some.fixed_dictionaries(
     {},
-    optional={"prefix": WORDS, "tags": TAGS, "enabled": some.sampled_from((True, "no", "on", 1))},
+    optional={
+        "prefix": WORDS,
+        "tags": TAGS.filter(bool),
+        "enabled": some.sampled_from((True, "no", "on", 1)),
+    },
 )
 DATES = DAYS | DAYS.map(str) | DAYS.map("{}T00:00:00.000Z".format)
 ACTIONS = (

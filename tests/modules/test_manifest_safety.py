@@ -34,7 +34,7 @@ def test_jinja_syntax_in_an_exported_manifest_is_not_evaluated(run, server, tmp_
     }
     assert run("service_account", {"access_key": "writer", "secret_key": SECRET, **key})["changed"]
     file, empty = str(tmp_path / "found.yml"), tmp_path / "empty.yml"
-    empty.write_text("# Nothing yet.\n")
+    empty.write_text("{}\n")
     content = "{{ {'found': there.manifest} | to_nice_yaml(indent=2) }}"
     tasks = [
         {"oracle1.minio.manifest_info": {"kinds": ["service_accounts"]}, "register": "there"},

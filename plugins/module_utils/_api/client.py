@@ -443,6 +443,12 @@ def beginning(body: bytes) -> str:
 
 def _no_answer(endpoint: Endpoint, error: Exception, attempt: str) -> Unreachable | Untrusted:
     where = f"{endpoint.written}: {type(error).__name__}: {error}"
+    if "PEM lib" in str(error):
+        return Untrusted(
+            "the CA certificates are not valid PEM: check that a line break follows each "
+            "-----END CERTIFICATE----- in ca_path or ca_content",
+            attempt=attempt,
+        )
     # A server that rejects an upload closes the connection, which is no fault of its certificate.
     if isinstance(error, urllib3.exceptions.SSLError) and "EOF occurred" not in str(error):
         return Untrusted(

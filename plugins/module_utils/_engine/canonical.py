@@ -23,6 +23,11 @@ for _power, _letter in enumerate("kmgtp", start=1):
     # A unit without the B is decimal, as in the mc client: 10G means 10GB.
     _UNITS[_letter] = _UNITS[f"{_letter}b"] = 1000**_power
     _UNITS[f"{_letter}ib"] = _UNITS[f"{_letter}i"] = 1024**_power
+_SPANS = {"ns": 1, "us": 10**3, "\u00b5s": 10**3, "ms": 10**6, "s": 10**9}
+_SPANS |= {
+    unit: span * 10**9 for unit, span in (("m", 60), ("h", 3600), ("d", 86400), ("w", 604800))
+}
+_SPAN = rf"(\d+(?:\.\d+)?)({'|'.join(_SPANS)})"
 # Patterns for passwords in connection strings: URLs, PostgreSQL's password= parameter (in a
 # key/value string or a URL), and MySQL's user:password@tcp(host:3306)/database.
 _PASSWORDS = (
@@ -32,6 +37,11 @@ _PASSWORDS = (
 )
 _TAG = re.compile(r"[a-zA-Z0-9+\-._:/@ =]+")
 _STATEMENT = ("Sid", "Effect", "Principal", "Action", "Resource", "NotResource", "Condition")
+# What a missing or stray comma leaves in a policy. The server accepts such a Deny, to no effect.
+_JOINED = {
+    "Action": r"[,\s]|:.*:",
+    **dict.fromkeys(("Resource", "NotResource"), r".arn:(aws|minio):|,\s*$"),
+}
 
 
 def size(value: Any) -> int:
@@ -43,10 +53,37 @@ def size(value: Any) -> int:
             f"{value!r} is not a size: use bytes, or a number with KiB, MiB, GiB, TiB, KB, MB, GB "
             "or TB"
         )
-    count = Decimal(match[1]) * unit
-    if unit == 1 and count != int(count):
-        raise NotPossible(f"{value} is not a whole number of bytes: add a unit, such as {value}GiB")
+    count = decimal(match[1]) * unit
+    if unit == 1 and "." in match[1]:
+        raise NotPossible(
+            f"{value} is not a whole number of bytes: remove the point, or add a unit, "
+            f"such as {value}GiB"
+        )
     return int(count)
+
+
+def decimal(written: str) -> Decimal:
+    """Parse the number of a size or duration. Reject 1.500, which many read as 1500."""
+    if re.fullmatch(r"[1-9]\d{0,2}\.\d{3}", written):
+        raise NotPossible(
+            f"the point in {written} can be a thousands separator: write "
+            f"{written.replace('.', '')}, or use fewer decimal places"
+        )
+    return Decimal(written)
+
+
+def nanoseconds(value: Any) -> int:
+    """Convert a duration such as 7d10h or 500ms to nanoseconds."""
+    written = text(value).strip()
+    if written != "0" and not re.fullmatch(f"(?:{_SPAN})+", written):
+        raise NotPossible(
+            f"{value!r} is not a duration: use numbers without a sign, each with w, d, h, m, s or "
+            "ms, such as 7d10h"
+        )
+    count = int(sum(decimal(number) * _SPANS[unit] for number, unit in re.findall(_SPAN, written)))
+    if count >= 2**63:
+        raise NotPossible(f"{written} is longer than the server's limit: use at most 290 years")
+    return count
 
 
 def has_password(written: str) -> bool:
@@ -180,8 +217,12 @@ def moment(value: Any) -> str:
     written = text(value).strip()
     if not written:
         return ""
+    # Only seconds have a fraction. Python would read 12.30 as 12:00.
+    whole = re.sub(r"(\d\d:\d\d:\d\d|T\d{6})[.,]\d+", r"\1", written)
     try:
-        parsed = datetime.fromisoformat(re.sub(r"[zZ]$", "+00:00", re.sub(r"\.\d+", "", written)))
+        if re.search("[.,]", whole):
+            raise ValueError(whole)
+        parsed = datetime.fromisoformat(re.sub(r"[zZ]$", "+00:00", whole))
         parsed = parsed.replace(tzinfo=parsed.tzinfo or timezone.utc).astimezone(timezone.utc)
     except (ValueError, OverflowError):
         raise NotPossible(
@@ -272,6 +313,16 @@ def _check(statement: Any, principals: bool) -> None:
         raise NotPossible("every Statement of a bucket policy needs a Principal (* for everyone)")
     if isinstance(statement.get("Principal"), Mapping):
         located("Principal", only_keys, statement["Principal"], ["AWS"])
+    for name in ("Action", "Resource", "NotResource", "Condition"):
+        if name in statement and statement[name] in (None, "", []):
+            raise NotPossible(f"{name} is empty: give a value, or remove the key")
+    for name, slip in _JOINED.items():
+        for item in _texts(statement, name):
+            if not item or re.search(slip, item):
+                raise NotPossible(
+                    f"{name} has {item[:200]!r}, which matches nothing: check the commas, and give "
+                    "each value a list item of its own"
+                )
     # Discard the result: the call only serves to raise an error for invalid values.
     _statement(statement, principals)
 
@@ -381,7 +432,9 @@ def _network(value: Any) -> str:
     try:
         network = ipaddress.ip_network(words(value).strip(), strict=False)
     except ValueError:
-        return words(value)
+        raise NotPossible(
+            f"{value!r} is not a network: give one in each list item, such as 192.0.2.0/24"
+        ) from None
     # The server stores ::ffff:192.0.2.0/120 as 192.0.2.0/24.
     mapped = getattr(network.network_address, "ipv4_mapped", None)
     return str(network) if mapped is None else f"{mapped}/{network.prefixlen - 96}"

@@ -22,7 +22,7 @@ from .lists import removed_entries
 from .model import Outcome, Wanted
 from .plan import plan, want
 from .resource import Resource
-from .validation import understood
+from .validation import checked, understood
 from .write import blocked_removal, missing_reference, observe, settle, verify, write
 
 Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
@@ -31,7 +31,7 @@ Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
 class Module(AnsibleModule):
     """An AnsibleModule that validates its raw options before Ansible converts them to strings.
 
-    read: the validation function. It returns the cleaned options and a list of errors.
+    read: validates the module's own options. It returns all options and a list of errors.
     """
 
     params: dict[str, Any]
@@ -42,23 +42,31 @@ class Module(AnsibleModule):
 
     def _load_params(self) -> None:
         super()._load_params()
-        self.params, problems = self._read(self.params)
-        if problems:
+        # A connection option that is null has its safe default.
+        given = {name: CONNECTION[name] for name in CONNECTION if self.params.get(name) is not None}
+        self.params, problems = checked(given, self.params)
+        self.params, own = self._read(self.params)
+        if problems := problems + own:
             # Return empty module_args with the error: at this point Ansible has not yet registered
             # the no_log values, and would print secrets.
             self.fail_json(msg="; ".join(problems), invocation={"module_args": {}})
 
 
 def start(
-    spec: Mapping[str, Any], kind: type[AnsibleModule] = AnsibleModule, **rules: Any
+    spec: Mapping[str, Any], kind: type[Module] = Module, read: Read | None = None, **rules: Any
 ) -> AnsibleModule:
     """Create an AnsibleModule with the options in `spec` plus the MinIO connection options.
 
-    rules: keyword arguments for AnsibleModule.
+    read: replaces the validation against `spec`. rules: keyword arguments for AnsibleModule.
 
     Fails the module if urllib3 is missing.
     """
-    module = kind(argument_spec={**CONNECTION, **spec}, supports_check_mode=True, **rules)
+    module = kind(
+        read=read or partial(checked, spec),
+        argument_spec={**CONNECTION, **spec},
+        supports_check_mode=True,
+        **rules,
+    )
     # Collect any user:password part of the endpoint URLs, so that Ansible masks it. The client
     # rejects such a URL, but the error result would still show the module's arguments.
     in_endpoints = [
@@ -128,7 +136,7 @@ def run(
     around: surrounds the write, also in check mode, and may add notes or an error to the outcome.
     """
     read = partial(understood, resource, renamed=True)
-    module = start(resource.spec(renamed=True), kind=Module, read=read)
+    module = start(resource.spec(renamed=True), read=read)
     names = {new: old for old, new in resource.renamed.items()}
     params = {
         names.get(name, name): value

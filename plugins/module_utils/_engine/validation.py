@@ -1,25 +1,25 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Validate raw options before Ansible's type coercion hides mistakes.
+"""The one reader of all module options and manifest entries. It runs before Ansible's validation.
 
-Ansible would turn an unquoted no into "False", and an empty list item into "None".
+Ansible would take a null for an option that is left out, "" for a list, an unquoted no for "False",
+and Python's syntax for JSON.
 """
 
 from __future__ import annotations
 
 import contextlib
-import json
 import re
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, Callable
 
 from ansible.module_utils.common.validation import check_type_dict
 
 from .._api.errors import NotPossible
 from .canonical import Digits, located, only_keys, words
+from .documents import from_json
 from .resource import Resource
 
 
@@ -28,6 +28,41 @@ class Loose(str):
 
 
 VALUE = Loose("str")
+# Add this to the spec of a filter, or of any option whose empty value would silently mean more.
+FILLED: dict[str, Any] = {"context": {"filled": True}}
+# Add this to the spec of a list whose items can contain commas, so that no string is split.
+UNSPLIT: dict[str, Any] = {"context": {"unsplit": True}}
+# The longest path that the server can store a name under.
+MAX_NAME = 4096
+NULL = (
+    "the value is null: give one, or leave the option out. YAML takes an unquoted value that "
+    "begins with # for a comment"
+)
+
+
+def checked(
+    spec: Mapping[str, Any],
+    written: Mapping[str, Any],
+    translate: Mapping[str, Callable[[Any], Any]] | None = None,
+    key: str = "",
+) -> tuple[dict[str, Any], list[str]]:
+    """Validate the options that `spec` has. Return all options, cleaned, and a list of errors.
+
+    translate: converts other tools' formats, by option. key: the option that names the object.
+    """
+    found, problems = dict(written), []
+    for name, option in _given(spec, written):
+        try:
+            located(name, _present, found[name], option)
+            # The id of a rule can be empty: other clients write rules without one.
+            if name == key or (option.get("required") and name != "id"):
+                located(name, _named, found[name], option)
+            if translate and name in translate:
+                found[name] = located(name, translate[name], found[name])
+            found[name] = located(name, _option, found[name], option, name == key)
+        except NotPossible as problem:
+            problems.append(problem.reason)
+    return found, problems
 
 
 def understood(
@@ -42,29 +77,52 @@ def understood(
     names = resource.renamed if renamed else {}
     key = names.get(resource.key, resource.key)
     translate = {names.get(item.name, item.name): item.translate for item in resource.fields}
-    found, problems = dict(written), []
-    subject = f"{resource.kind} {written.get(key) or 'without a name'}"
-    for name, option in _given(resource.spec(renamed), found):
-        try:
-            if name in translate:
-                found[name] = located(name, translate[name], found[name])
-            found[name] = located(name, _option, found[name], option, name == key)
-        except NotPossible as problem:
-            problems.append(f"{subject}: {problem.reason}")
-    return found, problems
+    name = str(written.get(key) or "without a name")
+    if len(name) > MAX_NAME:
+        return dict(written), [
+            f"{resource.kind} {name[:40]}...: {key} has {len(name):,} characters: use a short name"
+        ]
+    spec = resource.spec(renamed)
+    found, problems = checked(spec, written, translate, key)
+    return found, [f"{resource.kind} {name}: {one}" for one in problems + _cut(spec, written)]
 
 
-def _given(spec: Mapping[str, Any], found: dict[str, Any]) -> list[tuple[str, Any]]:
-    """Return the name and argument spec of each option that the user set in `found`.
-
-    Optional options that are null are deleted from `found`.
-    """
+def _given(spec: Mapping[str, Any], written: Mapping[str, Any]) -> list[tuple[str, Any]]:
+    """Return the name and argument spec of each option that the user wrote."""
     others = {name: option for option in spec.values() for name in option.get("aliases", ())}
-    options = [(name, option) for name, option in {**spec, **others}.items() if name in found]
-    for name, option in options:
-        if found[name] is None and not option.get("required"):
-            del found[name]
-    return [(name, option) for name, option in options if name in found]
+    return [(name, option) for name, option in {**spec, **others}.items() if name in written]
+
+
+def _cut(spec: Mapping[str, Any], written: Mapping[str, Any]) -> list[str]:
+    """Find a secret that YAML cut at a comma. The rest is a key, which Ansible would print."""
+    given = dict(_given(spec, written))
+    return [
+        f"{name}: a key without a value follows it: if the secret has a comma, put it in quotes"
+        for name, following in zip(written, list(written)[1:])
+        if given.get(name, {}).get("no_log") and following not in given
+        if written[following] is None
+    ]
+
+
+def _present(value: Any, option: Mapping[str, Any]) -> None:
+    """Reject what an unset variable, a lost value or an empty file leaves."""
+    if value is None:
+        raise NotPossible(NULL)
+    if option.get("context", {}).get("filled") and value in ("", [], {}):
+        raise NotPossible("the value is empty: give one, or leave the option out")
+    none = {"list": "[]", "dict": "{}"}.get(option.get("type", ""))
+    if none and isinstance(value, str) and not value.strip("\ufeff \t\r\n"):
+        raise NotPossible(
+            f"the value is an empty string or file: give its content, or write {none} for none"
+        )
+
+
+def _named(value: Any, option: Mapping[str, Any]) -> None:
+    """Reject a name that would address another object, and leave the intended one to pruning."""
+    if value == "":
+        raise NotPossible("the value is empty: give one")
+    if isinstance(value, str) and value.endswith(",") and not option.get("no_log"):
+        raise NotPossible("the value ends with a comma: remove it")
 
 
 def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
@@ -75,7 +133,7 @@ def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
     kind, inner = option.get("type", "str"), option.get("options")
     exact = exact or bool(option.get("no_log"))
     if value is None:
-        return words(value)
+        raise NotPossible(NULL)
     if kind == "dict":
         return _dictionary(value, inner, exact)
     if kind == "list" and inner is not None:
@@ -84,22 +142,54 @@ def _option(value: Any, option: Mapping[str, Any], exact: bool = False) -> Any:
             for number, entry in enumerate(_entries(value), start=1)
         ]
     if kind == "list" and option.get("elements") == "str":
-        return [_word(item, exact) for item in listed(value)]
-    if kind == "raw" or (kind == "jsonarg" and isinstance(value, Mapping)):
+        return _words(value, option, exact)
+    if kind == "raw" or (kind in ("json", "jsonarg") and isinstance(value, Mapping)):
         return value
     if isinstance(value, (Mapping, list, tuple)):
         raise NotPossible("expected a single value, got a list or a dictionary")
-    # Whether the value is a whole number. isinstance is needed because Ansible wraps YAML numbers
-    # in subclasses of int and float.
-    whole = (isinstance(value, int) and not isinstance(value, bool)) or (
-        isinstance(value, float) and value.is_integer()
-    )
-    if kind == "int" and not whole and not isinstance(value, str):
-        raise NotPossible(f"expected an integer, got {value}")
+    if kind == "int":
+        return _count(value)
     if kind == "bool" and isinstance(value, date):
         raise NotPossible("expected true or false, got a date")
     of_text = kind in ("str", "jsonarg") and "choices" not in option
     return _word(value, exact) if of_text and not isinstance(kind, Loose) else value
+
+
+def _count(value: Any) -> Any:
+    """Reject a number that has two readings: 1.000 is also a thousand, and 0365 is also 245."""
+    written = str(value).strip()
+    if isinstance(value, (int, str)) and re.fullmatch("[-+]?(0|[1-9][0-9]*)", written):
+        return value
+    if isinstance(value, float):
+        raise NotPossible(
+            f"expected an integer, got {value}: write it without a point, or add the filter "
+            "`| int` to its Jinja expression"
+        )
+    if not isinstance(value, str):
+        raise NotPossible(f"expected an integer, got {value}")
+    zero = " without a leading zero" if re.match("[-+]?0[0-9]", written) else ""
+    raise NotPossible(f"{written[:40]!r} is not valid: use an integer{zero}")
+
+
+def _words(value: Any, option: Mapping[str, Any], exact: bool) -> list[str]:
+    """Validate a list of strings. A string such as "a, b" is split at the commas."""
+    if isinstance(value, Mapping):
+        raise NotPossible("expected a list of strings, got a dictionary")
+    unsplit = option.get("context", {}).get("unsplit")
+    if isinstance(value, str) and "," in value:
+        if unsplit:
+            raise NotPossible(
+                'a string with a comma can be one item or several: write a list, as in ["a, b"] '
+                'or ["a", "b"]'
+            )
+        value = [item.strip() for item in value.split(",")]
+    items = [
+        _word(item, exact) for item in (value if isinstance(value, (list, tuple)) else [value])
+    ]
+    for number, item in enumerate(items, start=1):
+        if not item or (item.endswith(",") and not unsplit):
+            raise NotPossible(f"item {number} is empty or ends with a comma: correct the list")
+    return items
 
 
 def _word(value: Any, exact: bool) -> str:
@@ -118,15 +208,7 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
     exact: the values are secrets, so reject unquoted numbers.
     """
     if isinstance(value, str):
-        text = decoded(value).strip()
-        with contextlib.suppress(ValueError):
-            json.loads(text, object_pairs_hook=_distinct)
-        try:
-            value = check_type_dict(text)
-        except TypeError:
-            # The string is not a valid dictionary. If it looks like JSON, parse it again to raise
-            # an error that locates the syntax mistake.
-            value = from_json(text) if text[:1] == "{" else None
+        value = _parsed(value)
     if not isinstance(value, Mapping):
         raise NotPossible("expected a dictionary: check the indentation")
     found = dict(value)
@@ -135,9 +217,19 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
             name: None if item is None else located(name, _word, item, True)
             for name, item in value.items()
         }
-    for name, option in _given(options or {}, found):
-        found[name] = located(name, _option, found[name], option)
+    found, problems = checked(options or {}, found)
+    problems += _cut(options or {}, found)
+    if problems:
+        raise NotPossible(problems[0])
     return found
+
+
+def _parsed(text: str) -> Any:
+    """Parse a string that stands for a dictionary: Ansible's line of key=value pairs, or JSON."""
+    if re.match(r"\s*[\w.-]+=", text):
+        with contextlib.suppress(TypeError):
+            return check_type_dict(text)
+    return from_json(text) if re.search(r"[{\n]", text) else None
 
 
 def _entries(value: Any) -> list[Any]:
@@ -145,56 +237,6 @@ def _entries(value: Any) -> list[Any]:
     if not isinstance(value, list):
         raise NotPossible("expected a list: start each entry with a dash")
     return value
-
-
-def listed(value: Any) -> list[Any]:
-    """Return the value as a list. A string such as "a, b" is split at the commas."""
-    if isinstance(value, str):
-        return [item.strip() for item in value.split(",") if item.strip()]
-    if isinstance(value, Mapping):
-        raise NotPossible("expected a list of strings, got a dictionary")
-    return list(value) if isinstance(value, (list, tuple)) else [value]
-
-
-def decoded(text: str) -> str:
-    """Decode file content that Ansible read as UTF-8 but that may be UTF-16 or UTF-32.
-
-    Other encodings show up as NUL characters, or as surrogates in place of the invalid bytes.
-    """
-    foreign = re.search("[\0\udc80-\udcff]", text)
-    if foreign is None:
-        return text.removeprefix("\ufeff")
-    content = text.encode("utf-8", "surrogateescape")
-    for mark, encoding, size in _ENCODINGS:
-        if re.match(mark, content, re.DOTALL):
-            # Restore the last byte of a multi-byte character if it was 0x0A: Ansible's file lookup
-            # strips that byte as a trailing newline.
-            whole = content + b"\n" * (-len(content) % size)
-            return whole.decode(encoding, "replace").removeprefix("\ufeff")
-    line = text.count("\n", 0, foreign.start()) + 1
-    raise NotPossible(
-        f"line {line}: the file is not valid UTF-8, and may use a Windows code page. Open it in "
-        "an editor and save it as UTF-8"
-    )
-
-
-# Encodings to detect, as (pattern of the file's first bytes, encoding, bytes per character). UTF-32
-# comes first because its byte order mark starts with that of UTF-16.
-_ENCODINGS = (
-    (rb"\xff\xfe\0\0", "utf-32-le", 4),
-    (rb"\0\0\xfe\xff", "utf-32-be", 4),
-    (rb"\xff\xfe|[^\0]\0", "utf-16-le", 2),
-    (rb"\xfe\xff|\0[^\0]", "utf-16-be", 2),
-)
-
-
-def _distinct(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    """JSON object hook that rejects duplicate keys instead of silently keeping the last value."""
-    result = dict(pairs)
-    if len(result) < len(pairs):
-        twice = Counter(key for key, _value in pairs).most_common(1)[0][0]
-        raise NotPossible(f"the JSON has the duplicate key {twice}: remove one")
-    return result
 
 
 def unwrapped(value: Any, key: str, beside: Sequence[str] = ()) -> Any:
@@ -206,14 +248,6 @@ def unwrapped(value: Any, key: str, beside: Sequence[str] = ()) -> Any:
     if not isinstance(value, Mapping) or key not in value:
         return value
     only_keys(value, [key, *beside])
+    if not isinstance(value[key], list):
+        raise NotPossible(f"{key}: expected a list")
     return value[key]
-
-
-def from_json(value: Any) -> Any:
-    """Parse a string as JSON, for example from the file lookup. Other values pass through."""
-    if not isinstance(value, str):
-        return value
-    try:
-        return json.loads(decoded(value), object_pairs_hook=_distinct)
-    except ValueError as error:
-        raise NotPossible(f"the string is not valid JSON: {error}") from None

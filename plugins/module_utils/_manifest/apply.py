@@ -20,13 +20,14 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Rejected, Unreachable
+from .._engine.documents import from_json
 from .._engine.lists import removed_entries
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
 from .._engine.run import Module, connect, start, warn_of_values
 from .._engine.source import Source
-from .._engine.validation import from_json
+from .._engine.validation import checked
 from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
 from .._resources import generated, revocations
 from .._resources.bucket.resource import BUCKET
@@ -264,14 +265,16 @@ def _note(source: Source, outcome: Outcome) -> None:
 
 
 def _read(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
-    """Parse and validate the manifest option. Return all options and a list of errors."""
+    """Validate the options, and parse the manifest. Return all options and a list of errors."""
+    others = {name: option for name, option in options().items() if name != "manifest"}
+    found, problems = checked(others, params)
     if params.get("manifest") is None:
-        return dict(params), []
+        return found, problems
     try:
-        manifest, problems = read(from_json(params["manifest"]))
+        manifest, wrong = read(from_json(params["manifest"], limited=False))
     except NotPossible as problem:
-        return dict(params), [f"manifest: {problem.reason}"]
-    return {**params, "manifest": manifest}, problems
+        return found, [*problems, f"manifest: {problem.reason}"]
+    return {**found, "manifest": manifest}, problems + wrong
 
 
 class Reconciling(Module):

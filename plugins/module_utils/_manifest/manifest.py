@@ -19,7 +19,7 @@ from .._engine.canonical import stored_name
 from .._engine.model import Wanted
 from .._engine.plan import want
 from .._engine.resource import Resource
-from .._engine.validation import understood
+from .._engine.validation import MAX_NAME, understood
 from .._resources.bucket.resource import BUCKET
 from .._resources.config.resource import CONFIG
 from .._resources.group import GROUP
@@ -82,7 +82,8 @@ def _spec(key: str) -> dict[str, Any]:
 
 
 def _subject(key: str, entry: Mapping[str, Any]) -> str:
-    return f"{MANIFEST[key].kind} {entry.get(MANIFEST[key].key) or 'without a name'}"
+    name = str(entry.get(MANIFEST[key].key) or "without a name")
+    return f"{MANIFEST[key].kind} {name[:MAX_NAME]}"
 
 
 def desired_state(manifest: Mapping[str, Any]) -> list[Wanted]:
@@ -244,7 +245,7 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
         (part, key, entry)
         for part, manifest in parts.items()
         for key, listed in manifest.items()
-        for entry in listed or []
+        for entry in listed
     ]
     for part, key, entry in entries:
         resource = MANIFEST[key]
@@ -276,9 +277,15 @@ def _misshapen(manifest: Any) -> list[str]:
         if key not in MANIFEST
     ]
     for key, entries in manifest.items():
-        if entries is None or key not in MANIFEST:
+        if key not in MANIFEST:
             continue
-        if not isinstance(entries, list) or not all(isinstance(item, Mapping) for item in entries):
+        if entries is None:
+            problems.append(
+                f"{key} is null: list its entries, write [] for none, or remove the key"
+            )
+        elif not isinstance(entries, list) or not all(
+            isinstance(item, Mapping) for item in entries
+        ):
             problems.append(f"{key} must be a list of dictionaries")
         else:
             name = MANIFEST[key].key
@@ -300,11 +307,9 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
     result: dict[str, list[dict[str, Any]]] = {}
     for key, entries in manifest.items():
         result[key] = []
-        for entry in unescaped(entries or [], _spec(key)):
+        for entry in unescaped(entries, _spec(key)):
             found, wrong = understood(MANIFEST[key], entry)
-            if key in grants.KEYS and not isinstance(
-                entry.get(grants.OPTION), (Mapping, type(None))
-            ):
+            if key in grants.KEYS and not isinstance(entry.get(grants.OPTION, {}), Mapping):
                 wrong.append(f"{_subject(key, entry)}: {grants.SHAPE}")
             result[key] += [] if wrong else [found]
             problems += wrong

@@ -15,8 +15,6 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-_EXPECTED = {"bool": "true or false", "int": "an integer"}
-
 
 def mistakes(spec: Mapping[str, Any], entry: Mapping[str, Any]) -> Iterator[str]:
     """Yield the errors of an entry whose structure `validation.understood` has accepted."""
@@ -49,8 +47,8 @@ def _of_value(name: str, option: Mapping[str, Any], value: Any) -> Iterator[str]
     elif choices:
         for item in (item for item in items if item not in choices):
             yield f"{item!r} is not valid: {_advice(str(item), choices)}"
-    elif option.get("type") in _EXPECTED:
-        yield f"{value!r} is not valid: use {_EXPECTED[option['type']]}"
+    elif option.get("type") == "bool":
+        yield f"{value!r} is not valid: use true or false"
     else:
         yield errors[0]
 

@@ -16,23 +16,30 @@ from ansible.module_utils.common.yaml import HAS_YAML, yaml_load
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Rejected
 from .._engine.action import Step, until
+from .._engine.canonical import located, moment, nanoseconds, size
 from .._engine.references import demand
+from .._engine.validation import FILLED, UNSPLIT
 
 TYPES = ("replicate", "expire", "keyrotate")
 
 
 def _dict(**options: Any) -> dict[str, Any]:
-    return {"type": "dict", "options": options}
+    return {"type": "dict", "options": options, **FILLED}
 
 
 def _list(**options: Any) -> dict[str, Any]:
-    return {"type": "list", "elements": "dict", "options": options}
+    return {"type": "list", "elements": "dict", "options": options, **FILLED}
 
 
-_TEXT: dict[str, Any] = {"type": "str"}
-_TEXTS: dict[str, Any] = {"type": "list", "elements": "str"}
+# The server takes an empty filter for none.
+_TEXT: dict[str, Any] = {"type": "str", **FILLED}
+_TEXTS: dict[str, Any] = {
+    "type": "list",
+    "elements": "str",
+    "context": FILLED["context"] | UNSPLIT["context"],
+}
 _VERSION: dict[str, Any] = {"type": "str", "choices": ["v1"], "default": "v1"}
-_PAIRS = _list(key={"type": "str", "required": True, "no_log": False}, value=_TEXT)
+_PAIRS = _list(key={"type": "str", "required": True, "no_log": False}, value={"type": "str"})
 _NOTIFY = _dict(endpoint=_TEXT, token={"type": "str", "no_log": True})
 _RETRY = _dict(attempts={"type": "int"}, delay=_TEXT)
 _FILTER = {
@@ -96,11 +103,11 @@ SPEC: dict[str, dict[str, Any]] = {
         encryption=_dict(
             type={"type": "str", "choices": ["sse-s3", "sse-kms"], "required": True},
             key={"type": "str", "no_log": False},
-            context=_TEXT,
+            context={"type": "str"},
         )
         | {"required": True},
         flags=_dict(
-            filter=_dict(**_FILTER, kmskey={"type": "str", "no_log": False}),
+            filter=_dict(**_FILTER, kmskey={**_TEXT, "no_log": False}),
             notify=_NOTIFY,
             retry=_RETRY,
         ),
@@ -143,7 +150,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 
 def _start(client: Client, params: Mapping[str, Any]) -> Step:
     kind = next(name for name in TYPES if params[name] is not None)
-    definition = _written(params[kind])
+    definition = located(kind, _encoded, kind, params[kind])
     if kind == "replicate":
         local = definition["target" if definition["source"].get("endpoint") else "source"]["bucket"]
     else:
@@ -194,11 +201,35 @@ def _attempts(definition: Mapping[str, Any]) -> int:
     return ((definition.get("flags") or {}).get("retry") or {}).get("attempts") or ATTEMPTS
 
 
-def _written(value: Any) -> Any:
-    """Remove the unset options (None) from a job definition, recursively."""
+def _encoded(name: str, value: Any) -> Any:
+    """Validate an option of a job, and write it in the one notation that all types of job read.
+
+    The server ignores an age or size that is not positive, and drops the commas of a size.
+    """
     if isinstance(value, Mapping):
-        return {name: _written(content) for name, content in value.items() if content is not None}
-    return [_written(item) for item in value] if isinstance(value, list) else value
+        given = {key: item for key, item in value.items() if item is not None}
+        return {key: located(key, _encoded, key, item) for key, item in given.items()}
+    if isinstance(value, list):
+        return [located(f"entry {at}", _encoded, name, item) for at, item in enumerate(value, 1)]
+    if name in ("newerThan", "olderThan"):
+        return f"{_positive(nanoseconds(value), value)}ns"
+    if name == "delay":
+        return f"{nanoseconds(value)}ns"
+    if name in ("lessThan", "greaterThan", "smallerThan"):
+        return str(_positive(size(value), value))
+    if name in ("createdAfter", "createdBefore"):
+        return moment(value)
+    if isinstance(value, int) and value < 0:
+        raise NotPossible(f"{value} is negative: remove the sign")
+    return value
+
+
+def _positive(count: int, written: str) -> int:
+    if not count:
+        raise NotPossible(
+            f"the server ignores {written}: give more than 0, or leave the option out"
+        )
+    return count
 
 
 def _progress(job: Mapping[str, Any]) -> str:

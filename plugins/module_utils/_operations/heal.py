@@ -20,13 +20,14 @@ from .._api.heals import GONE, NOT_IN_PREFIX, SYSTEM, Heal, end, failure, is_bro
 from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
 from .._engine.references import demand
+from .._engine.validation import FILLED
 from .losses import advice
 
 SPEC: dict[str, dict[str, Any]] = {
     "action": {"type": "str", "choices": ["start", "status", "drives"], "default": "start"},
     "drives": {"type": "list", "elements": "str", "default": []},
-    "bucket": {"type": "str"},
-    "prefix": {"type": "str"},
+    "bucket": {"type": "str", **FILLED},
+    "prefix": {"type": "str", **FILLED},
     "recursive": {"type": "bool", "default": True},
     "scan_mode": {"type": "str", "choices": ["normal", "deep"], "default": "normal"},
     "remove_dangling": {"type": "bool", "default": False},

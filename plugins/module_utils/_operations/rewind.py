@@ -17,6 +17,7 @@ from .._api.client import Client
 from .._api.errors import NotPossible, Rejected, about
 from .._engine.action import Step
 from .._engine.progress import Lines
+from .._engine.validation import FILLED
 from .rewind_times import Undo, instant
 from .version_copy import METADATA, head, only, promote
 from .versions import LISTED, Bucket, Version, concurrently, same, served, some
@@ -24,8 +25,8 @@ from .versions import LISTED, Bucket, Version, concurrently, same, served, some
 SPEC: dict[str, dict[str, Any]] = {
     "bucket": {"type": "str", "required": True},
     "time": {"type": "str", "required": True},
-    "prefix": {"type": "str", "default": ""},
-    "key": {"type": "str", "default": "", "no_log": False},
+    "prefix": {"type": "str", "default": "", **FILLED},
+    "key": {"type": "str", "default": "", "no_log": False, **FILLED},
     "allow_empty": {"type": "bool", "default": False},
     "delete_new": {"type": "bool", "default": True},
     "progress_path": {"type": "path"},

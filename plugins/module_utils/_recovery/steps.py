@@ -12,8 +12,8 @@ from typing import Any
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
+from .._engine.documents import from_json
 from .._engine.progress import Lines
-from .._engine.validation import from_json
 from .._manifest.manifest import read
 from . import backups, owners, readiness
 from . import sites as shared
@@ -208,7 +208,7 @@ def _recover(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     """Run the whole step. In check mode, it ends before its first change."""
-    manifest, problems = read(from_json(params["manifest"]))
+    manifest, problems = read(from_json(params["manifest"], limited=False))
     if problems:
         raise NotPossible("; ".join(problems))
     desired(manifest)

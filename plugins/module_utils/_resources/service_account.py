@@ -17,7 +17,7 @@ from .._api.errors import Rejected
 from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted, filled
 from .._engine.source import Source
-from .._engine.validation import VALUE
+from .._engine.validation import FILLED, VALUE
 from .account import DIFFERS, Account, differs
 from .iam import STATUS, guarded, look_up, too_large, unguarded, with_guard, without_guard
 
@@ -44,7 +44,7 @@ class ServiceAccount(Account):
     kind = "service_account"
     key = "access_key"
     fields = (
-        Field("user", {"type": "str"}, _user, fixed=True),
+        Field("user", {"type": "str", **FILLED}, _user, fixed=True),
         Field("name", {"type": "str"}),
         Field("description", {"type": "str"}),
         Field("status", STATUS),

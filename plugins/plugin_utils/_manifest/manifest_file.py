@@ -15,20 +15,24 @@ from typing import Any
 
 import yaml
 from ansible.errors import AnsibleError
+from ansible.parsing.vault import EncryptedString
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
-from ansible_collections.oracle1.minio.plugins.module_utils._engine.validation import decoded
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.documents import (
+    MAX_BYTES,
+    MAX_DEPTH,
+    MAX_VALUES,
+    decoded,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.manifest import (
     MAX_OBJECTS,
     TOO_MANY,
 )
 
-# Size limits for one manifest file. They apply after YAML aliases are expanded, and each dictionary
-# key counts as a value.
-MAX_BYTES = 20 * 2**20
-MAX_VALUES = 2_000_000
+from .as_written import NOT_DECIMAL
+
+# The size limits apply after YAML aliases are expanded.
 MAX_ALIASED = 1_000_000
-MAX_DEPTH = 100
 TOO_LARGE = (
     f"a manifest file may have at most {MAX_BYTES // 2**20} MiB: split it, and apply each part"
 )
@@ -62,18 +66,52 @@ class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mis
         return {key.value: self.construct_object(value, deep=deep) for key, value in node.value}
 
 
-_MERGE = "tag:yaml.org,2002:merge"
+_MERGE, _UNSAFE = "tag:yaml.org,2002:merge", "!unsafe"
 
 
-def _error(problem: str, node: yaml.Node) -> yaml.MarkedYAMLError:
+def _error(problem: str, node: yaml.Node | yaml.Event) -> yaml.MarkedYAMLError:
     return yaml.constructor.ConstructorError(None, None, problem, node.start_mark)
 
 
+def _integer(loader: Loader, node: yaml.Node) -> Any:
+    """Keep the text of a number such as 0365, which YAML would read as 245."""
+    written = loader.construct_scalar(node)
+    return written if re.fullmatch(NOT_DECIMAL, written) else loader.construct_yaml_int(node)
+
+
+def _unsafe(loader: Loader, node: yaml.Node) -> Any:
+    if isinstance(node, yaml.MappingNode):
+        return loader.construct_mapping(node, deep=True)
+    if isinstance(node, yaml.SequenceNode):
+        return loader.construct_sequence(node, deep=True)
+    return node.value
+
+
+def _vault(loader: Loader, node: yaml.Node) -> str:
+    try:
+        return str(EncryptedString(ciphertext=loader.construct_scalar(node)))
+    except AnsibleError:
+        raise _error(
+            "cannot decrypt the !vault value: give its vault password, or paste it again from "
+            "`ansible-vault encrypt_string`",
+            node,
+        ) from None
+
+
+def _unknown(loader: Loader, node: yaml.Node) -> None:
+    # The tag is not shown: it can be a secret that begins with an exclamation mark.
+    raise _error("the only tags are !unsafe and !vault: put any other value in quotes", node)
+
+
+Loader.add_constructor("tag:yaml.org,2002:int", _integer)
+Loader.add_constructor(_UNSAFE, _unsafe)
+Loader.add_constructor("!vault", _vault)
+Loader.add_constructor(None, _unknown)
 # Load YAML timestamps as strings. The manifest options that take a date parse it themselves.
 Loader.add_constructor("tag:yaml.org,2002:timestamp", Loader.construct_yaml_str)
 # Reject YAML types that have no JSON equivalent. No manifest needs them.
 for _tag in ("binary", "omap", "pairs", "set"):
-    Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", Loader.construct_undefined)
+    Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _unknown)
 
 
 _INDENTED = re.compile("^ *\u00a0", re.MULTILINE)
@@ -126,6 +164,22 @@ def _excess(text: str) -> str | None:
     return None
 
 
+def _reject_templates(text: str) -> None:
+    """Raise an error at the first {{ that is not inside a value with the tag !unsafe."""
+    unsafe = [False]
+    for event in iter(Loader(text).get_event, None):
+        if isinstance(event, yaml.CollectionStartEvent):
+            unsafe.append(unsafe[-1] or event.tag == _UNSAFE)
+        elif isinstance(event, yaml.CollectionEndEvent):
+            unsafe.pop()
+        elif "{{" in getattr(event, "value", "") and not unsafe[-1] and event.tag != _UNSAFE:
+            raise _error(
+                "the value contains {{, but the file is not templated. Define the object in a "
+                "variable instead, or write !unsafe before a literal value",
+                event,
+            )
+
+
 def parse(text: str, path: str) -> Any:
     """Parse the content of a manifest file.
 
@@ -148,10 +202,12 @@ def parse(text: str, path: str) -> Any:
         excess = _excess(text)
         if excess:
             raise AnsibleError(f"{path}: {excess}")
-        found = yaml.load(text, Loader=Loader) or {}
-        # Serialize the data, to search it for Jinja below. json.dumps also raises an error for a
-        # recursive YAML alias.
-        written = json.dumps(found, default=str) if "{{" in text or "&" in text else ""
+        found = yaml.load(text, Loader=Loader)
+        if "{{" in text:
+            _reject_templates(text)
+        if "&" in text:
+            # This raises an error for a recursive YAML alias.
+            json.dumps(found, default=str)
     except yaml.MarkedYAMLError as error:
         number = error.problem_mark.line + 1 if error.problem_mark else 1
         what = error.problem.removeprefix("but ")
@@ -168,11 +224,6 @@ def parse(text: str, path: str) -> Any:
         raise AnsibleError(
             f"{path}: the file has a recursive alias, or a number that cannot be parsed"
         ) from None
-    template = re.search(r"\{\{.{0,60}", written)
-    if template:
-        raise AnsibleError(
-            f"{path} is not templated, but contains "
-            f"{template[0]}. Define the object in a variable instead, or write {{\\{{ for a "
-            "literal {{"
-        )
+    if found is None:
+        raise AnsibleError(f"{path}: the file is empty: restore it, or write {{}} for no objects")
     return found

@@ -15,6 +15,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._manifest import man
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.versions import some
 
+from .as_written import as_written
 from .manifest_file import parse
 
 
@@ -79,7 +80,9 @@ def problems(parts: Mapping[str, Any], warnings: bool = False) -> list[str]:
     With `warnings`, return the risks of a valid manifest instead.
     """
     try:
-        return _unreplicated(merged(read(parts))) if warnings else manifest.problems_of(read(parts))
+        if warnings:
+            return _unreplicated(merged(read(parts)))
+        return manifest.problems_of(read(as_written(parts)))
     except AnsibleError as error:
         return [str(error)]
 

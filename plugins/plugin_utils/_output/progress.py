@@ -13,6 +13,8 @@ from typing import Any, Callable
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from .._manifest.as_written import as_written
+
 # Seconds between two reads of the file in which a running module writes its progress.
 INTERVAL = 0.5
 
@@ -60,7 +62,7 @@ class Watched(ActionBase):
 
     def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
         """Return the module's arguments. A subclass can override this to change them."""
-        return dict(self._task.args)
+        return as_written(self._task.args)
 
     def _say(self, line: str) -> None:
         Display().verbose(f"{self._task.action}: {line}", caplevel=self.verbosity - 1)

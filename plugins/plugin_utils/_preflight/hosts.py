@@ -39,6 +39,8 @@ RUN_OPTIONS: dict[str, Any] = {
     "pools_change": "",
     # The result `layout` of the variable checks.
     "layout": None,
+    # Their result `stray`: an invisible character at either end of the master secret.
+    "stray": "",
     "replaced_drives": [],
     "ports": {},
     "shared_address": "",

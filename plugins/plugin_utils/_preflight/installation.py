@@ -47,6 +47,18 @@ def check_cluster_name(cluster: Cluster, found: Findings) -> None:
         )
 
 
+def check_master_secret(cluster: Cluster, found: Findings) -> None:
+    """Install no new cluster with a master secret that nobody would retype correctly."""
+    options = cluster.options
+    installed = any(facts["cluster"] or facts["release"] for facts in cluster.nodes.values())
+    if options["stray"] and not (installed or options["adopted"] or options["keep_master_secret"]):
+        found.problems.append(
+            f"{options['stray']}, so a retyped copy would give other credentials and keys; remove "
+            "that character, and write the secret on one line, without |. To rebuild a cluster "
+            "that had this secret, set minio_preflight_keep_master_secret: true"
+        )
+
+
 def check_changed_defaults(cluster: Cluster, found: Findings) -> None:
     """If collection 0.1.0 installed the cluster, require explicit values for changed defaults."""
     given = cluster.options["inventory_variables"]
@@ -105,6 +117,7 @@ def check_release(cluster: Cluster, found: Findings) -> None:
 CHECKS: tuple[Check, ...] = (
     check_stopped,
     check_cluster_name,
+    check_master_secret,
     check_changed_defaults,
     check_release,
 )

@@ -170,8 +170,10 @@ TEXTS = (
     ),
     like(
         r"minio_tls_extra_authorities|minio_grafana_prometheus_authority",
-        r"|\s*-----BEGIN CERTIFICATE-----[\s\S]+-----END CERTIFICATE-----\s*",
-        "use the PEM content of the certificates, starting with -----BEGIN CERTIFICATE-----",
+        r"|(?![\s\S]*-----END CERTIFICATE-----[ \t]*\S)"
+        r"\s*-----BEGIN CERTIFICATE-----[\s\S]+-----END CERTIFICATE-----\s*",
+        "use the PEM content of the certificates, starting with -----BEGIN CERTIFICATE-----, and "
+        "with a line break between two certificates",
     ),
     like(
         r"minio_prometheus_buckets",

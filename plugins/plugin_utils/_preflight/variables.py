@@ -13,6 +13,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
+from .._secrets.derive import stray
 from .._topology.topology import plan
 from . import addresses, credentials, domain, encryption, growth, shared
 from . import options as preflight_options
@@ -138,6 +139,7 @@ def check_all(
         "plan": topology,
         "encryption": encryption.wanted(configured[servers[0]["host"]] if servers else {}),
         "layout": layout,
+        "stray": stray(servers[0].get("master")) if servers else "",
         "may_grow": bool(layout and problems and problems == of_pools),
     }
 

@@ -26,7 +26,7 @@ def _named(manifest: Mapping[str, Any], key: str) -> Iterator[tuple[str, Mapping
 
 
 def _derives(entry: Mapping[str, Any]) -> bool:
-    return not entry.get("secret_key") and entry.get("state") != "absent"
+    return "secret_key" not in entry and entry.get("state") != "absent"
 
 
 def with_secrets(

@@ -10,9 +10,12 @@ changes every credential of every cluster.
 from __future__ import annotations
 
 import hmac
+import re
 import string
 from collections.abc import Mapping
 from typing import Any
+
+from ansible.utils.display import Display
 
 from .former import Files
 
@@ -53,6 +56,21 @@ def secret(master: str, cluster: str, name: str, generation: int = 1, length: in
     )
 
 
+def stray(master: Any) -> str:
+    """Describe an invisible character at either end of the master secret, or return "".
+
+    It is never stripped: clusters have their credentials from the secret as it is.
+    """
+    names = {"\n": "a line break", "\r": "a carriage return", "\ufeff": "a byte order mark"}
+    names |= {" ": "a space", "\t": "a tab", "\r\n": "a carriage return and a line break"}
+    found = []
+    for where, pattern in (("begins", r"\A(\r\n|.)"), ("ends", r"(\r\n|.)\Z")):
+        edge = re.search(pattern, master, re.DOTALL) if isinstance(master, str) else None
+        if edge and (edge[1].isspace() or not edge[1].isprintable()):
+            found.append(f"{where} with {names.get(edge[1]) or f'U+{ord(edge[1]):04X}'}")
+    return f"{MASTER} {' and '.join(found)}" if found else ""
+
+
 class Secrets:
     """Derives a cluster's passwords and secret keys by name, such as "root" or "user:ocr"."""
 
@@ -91,6 +109,11 @@ def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> S
     master, cluster, generations = (
         templar.template(variables.get(name)) for name in (MASTER, CLUSTER, GENERATIONS)
     )
+    if fault := stray(master):
+        Display().warning(
+            f"{fault}, which is part of the secret: without it, all credentials and keys differ. "
+            "If the cluster was installed with it, keep it, and note it on your copy of the secret."
+        )
     # The default cluster name "oracle1" is repeated below, because this code also runs outside the
     # roles, where role defaults are undefined.
     former = Files(variables, templar, loader)

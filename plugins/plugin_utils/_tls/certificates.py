@@ -162,6 +162,12 @@ def _text(variable: str, path: str, content: bytes | str | None) -> bytes:
             else "the file is neither a certificate nor a key; use a PEM file that starts with "
             "-----BEGIN"
         )
+    if joined := re.search(rb"-----END [A-Z0-9 ]+-----[ \t]*[^ \t\r\n]", content):
+        line = content.count(b"\n", 0, joined.start()) + 1
+        raise UnusableFile(
+            f"line {line} lacks a line break after its -----END marker, as if two files were "
+            "joined; add the line break"
+        )
     return content
 
 
@@ -229,7 +235,13 @@ def _ca_bundle(content: bytes) -> list[Any]:
             "the CA file has comments that are not in UTF-8; keep only the blocks from -----BEGIN "
             "to -----END"
         ) from None
-    return _certificates(content)
+    found = _certificates(content)
+    if len(found) > sum(block[1].endswith(b"CERTIFICATE") for block in _BLOCK.finditer(content)):
+        raise UnusableFile(
+            "the CA file has spaces or other characters before -----BEGIN or -----END; remove "
+            "them, because MinIO skips such a certificate"
+        )
+    return found
 
 
 def _check_key_pair(paths: Mapping[str, str], chain: Sequence[Any], key: Any) -> list[str]:

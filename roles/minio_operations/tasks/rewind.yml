@@ -13,8 +13,8 @@
 - name: rewind | Restore the keys that differ
   oracle1.minio.bucket_rewind:
     bucket: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') }}"
-    prefix: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_prefix') }}"
-    key: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_key') }}"
+    prefix: "{{ omit if __minio_rewind_prefix == '' else __minio_rewind_prefix }}"
+    key: "{{ omit if __minio_rewind_key == '' else __minio_rewind_key }}"
     allow_empty: "{{ minio_rewind_allow_empty | bool }}"
     time: "{{ minio_rewind_time }}"
     delete_new: "{{ minio_rewind_delete_new | bool }}"
@@ -26,6 +26,8 @@
   delegate_to: localhost
   run_once: true
   vars:
+    __minio_rewind_prefix: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_prefix') }}"
+    __minio_rewind_key: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_key') }}"
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 

@@ -17,5 +17,8 @@ minio_preflight_clock_skew: 2
 # Set for the one run that switches an encrypted cluster to another KMS, to confirm that the new KMS has the old key (docs/encryption.md).
 minio_preflight_key_moved: false
 
+# Set to rebuild a cluster whose master secret begins or ends with a line break or another invisible character (docs/credentials.md).
+minio_preflight_keep_master_secret: false
+
 # IDs of security advisories and data integrity faults to hide from preflight's output (CVE-..., GHSA-..., SN-..., DATA-...).
 minio_preflight_accept_advisories: []

@@ -20,6 +20,13 @@ argument_specs:
         description: Confirms, for one run, that the old encryption key has been imported into the new KMS.
         type: bool
         default: false
+      minio_preflight_keep_master_secret:
+        description: >-
+          Whether to install on blank hosts although the master secret begins or ends with a line break or another invisible character.
+          Set it to rebuild a cluster that had this secret.
+        type: bool
+        default: false
+        version_added: 2.0.0
       minio_preflight_resources:
         description: What to do if a node has less than the minimum CPU cores, memory or drive capacity.
         type: str

@@ -82,6 +82,7 @@ __minio_preflight_options:
   # The pool change that preflight should accept: `append`, `remove`, or '' for none.
   pools_change: "{{ __minio_preflight_pools_change | default('') }}"
   layout: "{{ __minio_preflight_variables.layout }}"
+  stray: "{{ __minio_preflight_variables.stray }}"
   # The drives (host:path) whose replacement preflight should accept.
   replaced_drives: "{{ __minio_preflight_replaced_drives | default([]) }}"
   encryption: "{{ __minio_preflight_variables.encryption }}"

@@ -252,7 +252,6 @@ def test_canned_bucket_access_level_is_recognised_from_the_bucket_policy(access)
         ("10G", 10**10),
         ("0.5 GiB", 2**29),
         ("1.1TB", 11 * 10**11),
-        (7.0, 7),
     ],
 )
 def test_size_strings_are_converted_to_bytes(written, size):

@@ -54,7 +54,9 @@ def loaded(text: str, **variables: Any) -> Any:
 @given(TEXTS)
 @example("for {{ 6 * 7 }}")
 def test_jinja_syntax_in_an_exported_manifest_is_read_back_as_literal_text(text):
-    found = {"service_accounts": [{"access_key": text, "description": text, "policy": {text: 1}}]}
+    found = {
+        "service_accounts": [{"access_key": f"{text}.", "description": text, "policy": {text: 1}}]
+    }
     exported = escaped(found)
     for stored in (
         exported,

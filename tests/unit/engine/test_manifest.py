@@ -27,7 +27,7 @@ GUIDES = Path(__file__).resolve().parents[3] / "docs"
 
 def test_entries_for_the_same_bucket_in_several_manifests_are_merged():
     parts = {
-        "base": {"buckets": [{"name": "a", "versioning": "enabled"}], "users": None},
+        "base": {"buckets": [{"name": "a", "versioning": "enabled"}], "users": []},
         "ocr": {
             "buckets": [{"name": "b"}, {"name": "a", "quota": "1GiB", "versioning": "enabled"}],
             "users": [{"name": "ocr"}],
@@ -74,12 +74,12 @@ BAD = [
         "bucket a: lifecycle: entry 1: unknown key expire_dais: did you mean expire_days?",
     ),
     (
-        {"base": {"buckets": [{"name": "a", "quota": "much"}]}},
-        "bucket a: cannot parse quota: 'much' is not a size",
+        {"base": {"buckets": [{"name": "abc", "quota": "much"}]}},
+        "bucket abc: cannot parse quota: 'much' is not a size",
     ),
     (
-        {"base": {"buckets": [{"name": "a"}, {"name": "a"}]}},
-        "bucket a: listed 2 times",
+        {"base": {"buckets": [{"name": "abc"}, {"name": "abc"}]}},
+        "bucket abc: listed 2 times",
     ),
     ({"base": {"buckets": [{"name": ["a"]}]}}, "base: buckets: name must be a string"),
     ({"base": {"users": [{"name": {"a": 1}}]}}, "base: users: name must be a string"),
@@ -126,13 +126,13 @@ BAD = [
                 "tiers": [{"name": "COLD", "state": "absent"}],
                 "buckets": [
                     {
-                        "name": "a",
+                        "name": "abc",
                         "lifecycle": [{"id": "x", "transition_days": 3, "transition_tier": "COLD"}],
                     }
                 ],
             }
         },
-        "bucket a: it refers to tier COLD, which the manifest removes",
+        "bucket abc: it refers to tier COLD, which the manifest removes",
     ),
     *(
         ({"base": {key: [{"name": "a", **entry}]}}, words)
@@ -180,7 +180,7 @@ def test_valid_manifest_passes_validation():
                 "base": {
                     "policies": [{"name": "p", "state": "absent"}],
                     "users": [{"name": "ocr", "state": "absent", "policies": ["p"]}],
-                    "buckets": [{"name": "a", "lifecycle": [{"id": "x", "state": "absent"}]}],
+                    "buckets": [{"name": "abc", "lifecycle": [{"id": "x", "state": "absent"}]}],
                 }
             }
         )
@@ -190,7 +190,7 @@ def test_valid_manifest_passes_validation():
         problems_of(
             {
                 "base": {
-                    "buckets": [{"name": "a", "quota": "1GiB", "tags": {"a": 5}}],
+                    "buckets": [{"name": "abc", "quota": "1GiB", "tags": {"a": 5}}],
                     "users": [{"name": "ocr", "policies": "readonly"}],
                 }
             }
@@ -200,14 +200,16 @@ def test_valid_manifest_passes_validation():
 
 
 FILES = [
-    ("", []),
-    ("buckets: [{name: a, versioning: enabled}]", []),
+    ("# nothing", ["f.yml: the file is empty"]),
+    ("{}", []),
+    ("users:", ["f.yml: users is null"]),
+    ("buckets: [{name: abc, versioning: enabled}]", []),
     ("# {{ a comment }}\npolicies: [{name: p, state: absent}]", []),
-    ("buckets: [{name: a, lifecycle: [{id: x, expire_date: 2035-01-31}]}]", []),
-    ("buckets: [{name: a, versioning: on}]", []),
+    ("buckets: [{name: abc, lifecycle: [{id: x, expire_date: 2035-01-31}]}]", []),
+    ("buckets: [{name: abc, versioning: on}]", []),
     (
-        "buckets: [{name: a, versioning: off}]",
-        ["bucket a: versioning: False is not valid: use one of enabled, suspended"],
+        "buckets: [{name: abc, versioning: off}]",
+        ["bucket abc: versioning: False is not valid: use one of enabled, suspended"],
     ),
     (
         # Overriding a key that was inherited through a YAML merge (<<) is not a duplicate key.
@@ -217,10 +219,13 @@ FILES = [
         "- {name: c, policy: {Statement: {<<: *t, Resource: b}}}",
         [],
     ),
-    ("buckets:\r\n- name: a\r\n  quota: 1GiB\r\n", []),
-    ("buckets:\r- name: a\r  quota: 1GiB\r", []),
-    ("buckets: [{name: a, tags: {at: 2030-01-31T12:00:00Z, no: 2030-02-30}}]", []),
-    ("buckets: [{name: a, quota: 0x_}]", ["f.yml: the file has a recursive alias, or a number"]),
+    ("buckets:\r\n- name: abc\r\n  quota: 1GiB\r\n", []),
+    ("buckets:\r- name: abc\r  quota: 1GiB\r", []),
+    ("buckets: [{name: abc, tags: {at: 2030-01-31T12:00:00Z, no: 2030-02-30}}]", []),
+    (
+        "buckets: [{name: abc, quota: !!int x}]",
+        ["f.yml: the file has a recursive alias, or a number"],
+    ),
     ("buckets: &a [*a]", ["f.yml: the file has a recursive alias"]),
     ("buckets: []\n---\nusers: []", ["f.yml, line 2: found another document"]),
     (
@@ -234,17 +239,22 @@ FILES = [
         ["f.yml, line 1: duplicate key buckets"],
     ),
     (
-        "users: [{name: a, secret_key: '{{ vault_a }}'}]",
-        ["f.yml is not templated, but contains {{ vault_a }}"],
+        f"users:\n- {{name: a, secret_key: '{{{{{SECRET}'}}\n- {{name: b, secret_key: {SECRET}}}",
+        ["f.yml, line 2: the value contains {{, but the file is not templated"],
     ),
     (
         f"users:\n  - name: a\n   secret_key: {SECRET}",
         ["f.yml, line 3: did not find expected '-' indicator"],
     ),
     (
-        f"users: [{{name: a, secret_key: !vault {SECRET}}}]",
-        ["f.yml, line 1: could not determine a constructor for the tag '!vault'"],
+        f"users: [{{name: a, secret_key: !{SECRET} }}]",
+        ["f.yml, line 1: the only tags are !unsafe and !vault"],
     ),
+    (
+        f"users: [{{name: ocr, secret_key: first,{SECRET}}}]",
+        ["user ocr: secret_key: a key without a value follows it"],
+    ),
+    (f"users: [{{name: {'x' * 5000}}}]", [f"user {'x' * 40}...: name has 5,000 characters"]),
     ("just words", ["f.yml: a manifest must be a dictionary"]),
 ]
 

@@ -182,15 +182,14 @@ def test_option_that_lists_names_is_sorted_and_deduplicated(value, names):
     assert canonical.names(value) == names
 
 
-def test_policy_normalization_leaves_an_invalid_source_ip_unchanged():
+def test_invalid_source_ip_in_a_policy_is_rejected():
     written = {
         "Statement": [
             statement(Condition={"IpAddress": {"aws:SourceIp": ["nowhere", "192.0.2.1"]}})
         ]
     }
-    assert canonical.policy(written, False)["Statement"][0]["Condition"] == {
-        "IpAddress": {"aws:SourceIp": ["192.0.2.1/32", "nowhere"]}
-    }
+    with pytest.raises(NotPossible, match="aws:SourceIp: 'nowhere' is not a network"):
+        canonical.wanted_policy(written, False)
 
 
 # Test cases for validating lifecycle rules. Columns: the rule, and the expected error (None if valid).

@@ -20,12 +20,8 @@ DIGITS = 21913025
 # Test cases for converting manifest values. Columns: manifest section, a resource's options as the user wrote them, and the converted options.
 MEANT = [
     ("buckets", {"versioning": True}, {"versioning": "enabled"}),
-    ("buckets", {"versioning": "Suspended", "quota": None}, {"versioning": "suspended"}),
-    (
-        "buckets",
-        {"versioning_excluded_prefixes": "tmp/, cache/,"},
-        {"versioning_excluded_prefixes": ["tmp/", "cache/"]},
-    ),
+    ("buckets", {"versioning": "Suspended"}, {"versioning": "suspended"}),
+    ("users", {"policies": "a, b"}, {"policies": ["a", "b"]}),
     (
         "buckets",
         {"versioning_excluded_prefixes": [" a", "b"]},
@@ -40,14 +36,12 @@ MEANT = [
     ("buckets", {"policy": '\ufeff{"Statement": []}'}, {"policy": {"Statement": []}}),
     ("buckets", {"tags": "a=b c=d"}, {"tags": {"a": "b", "c": "d"}}),
     ("users", {"policies": 5, "secret_key": SECRET}, {"policies": ["5"], "secret_key": SECRET}),
-    ("users", {"policies": "", "secret_key": None}, {"policies": []}),
     ("users", {"status": True}, {"status": True}),
     (
         "ldap",
         {"user_dn_search_base_dn": "ou=people,dc=example; ou=robots,dc=example"},
         {"user_dn_search_base_dn": ["ou=people,dc=example", "ou=robots,dc=example"]},
     ),
-    ("users", {"state": None, "policies_authoritative": None}, {}),
     (
         "config",
         {"secrets": {"password": SECRET, "token": None}},
@@ -67,6 +61,21 @@ def test_manifest_values_in_alternative_notations_are_converted_to_the_standard_
 
 # Test cases for invalid manifest values. Columns: manifest section, a resource's options as the user wrote them, and the expected error.
 WRONG = [
+    ("users", {"state": None}, "user a: state: the value is null"),
+    ("users", {"policies": ""}, "policies: the value is an empty string or file"),
+    ("users", {"policies": "a,"}, "policies: item 2 is empty"),
+    ("buckets", {"versioning_excluded_prefixes": "Smith, John/"}, "one item or several"),
+    (
+        "buckets",
+        {"policy": '```json\n{"a": "b=c"}\n```'},
+        "Markdown fence (```) around the JSON: line 1",
+    ),
+    ("buckets", {"policy": "# why\n{}"}, "JSON has no comments, so remove this one: line 1"),
+    ("buckets", {"policy": "{'Id': 'a'}"}, "not valid JSON: Expecting property name"),
+    ("buckets", {"policy": '{"Id": NaN}'}, "no such number: line 1 column 8"),
+    ("buckets", {"policy": '{"Id": "a",\n "\\u0049d": "b"}'}, "duplicate key Id: line 2 column 2"),
+    ("buckets", {"policy": '{"Id": ' * 10_000}, "nested more than 100 levels"),
+    ("config", {"secrets": f'{{"a": "{DIGITS}" "b": ""}}'}, "delimiter: line 1 column 18"),
     ("users", {"name": 83}, "user 83: name: the value is a number"),
     ("users", {"name": None}, "user without a name: name: the value is null"),
     ("users", {"name": ["a"]}, "name: expected a single value"),
@@ -105,7 +114,7 @@ WRONG = [
     (
         "buckets",
         {"policy": "{ // why"},
-        "bucket a: policy: the string is not valid JSON: Expecting prop",
+        "bucket a: policy: the string is not valid JSON: JSON has no comments",
     ),
     (
         "buckets",
@@ -236,7 +245,7 @@ def test_lifecycle_rules_in_aws_or_mc_format_are_converted(rule, options, wrap):
         ({"Filter": "tmp/"}, "Filter: expected a dictionary"),
         ({"Filter": {"And": {"TagFilters": []}}}, "Filter: And: unknown key TagFilters"),
         ({"Filter": {"Prefix": ["a/", "b/"]}}, "only one Prefix"),
-        ({"Filter": {"Prefix": []}}, "Prefix: expected a string, got a list"),
+        ({"Filter": {"Prefix": []}}, "Filter: Prefix is empty"),
         ({"Filter": {"Prefix": "a/"}, "Prefix": "b/"}, "Prefix twice"),
         ({"Filter": {"ObjectSizeLessThan": 0}}, "ObjectSizeLessThan must be at least 1"),
         ({"Filter": {"Tags": [{"Key": "k", "Value": value} for value in "ab"]}}, "the same Key"),

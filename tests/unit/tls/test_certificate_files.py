@@ -175,6 +175,18 @@ def issued(by=INTERMEDIATE, **options):
             f"{CERT}: {CERT}.pem: the PEM file is saved as UTF-16",
         ),
         (
+            {CA: ROOT_CA.pem.rstrip() + ROOT_CA.pem},
+            f"{CA}: {CA}.pem: line {ROOT_CA.pem.count(10)} lacks a line break",
+        ),
+        (
+            {CERT: ROOT_CA.pem.rstrip() + CHAIN},
+            f"{CERT}: {CERT}.pem: line {ROOT_CA.pem.count(10)} lacks a line break",
+        ),
+        (
+            {CA: ROOT_CA.pem + b"\xef\xbb\xbf" + ROOT_CA.pem},
+            f"{CA}: {CA}.pem: the CA file has spaces or other",
+        ),
+        (
             {CERT: b" " + CHAIN},
             f"{CERT}: {CERT}.pem: the certificate file has spaces before -----BEGIN",
         ),

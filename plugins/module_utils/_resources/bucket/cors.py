@@ -16,8 +16,9 @@ from xml.etree import ElementTree
 
 from ..._api.errors import NotPossible
 from ..._engine.canonical import located, names
+from ..._engine.documents import from_json
 from ..._engine.model import filled
-from ..._engine.validation import from_json, unwrapped
+from ..._engine.validation import unwrapped
 from . import rules as shared
 from .rules import inner, tag
 
@@ -68,9 +69,7 @@ _FORMS = {
 
 def translated(written: Any) -> Any:
     """Convert rules in the AWS CLI's format to module options."""
-    # Accept JSON text and the AWS CLI's {"CORSRules": [...]}. Any empty value means "no rules", as
-    # it did in earlier versions of this collection.
-    written = unwrapped(from_json(written), "CORSRules") if written else []
+    written = unwrapped(from_json(written), "CORSRules")
     if not isinstance(written, list):
         return written
     return [_translated(rule) if isinstance(rule, Mapping) else rule for rule in written]

@@ -18,7 +18,8 @@ from xml.etree import ElementTree
 
 from ..._api.errors import NotPossible
 from ..._engine.canonical import located, only_keys, text, words
-from ..._engine.validation import VALUE, from_json, unwrapped
+from ..._engine.documents import from_json
+from ..._engine.validation import FILLED, VALUE, unwrapped
 from . import rules as shared
 from .rules import inner, tag
 
@@ -26,22 +27,22 @@ SPEC: dict[str, dict[str, Any]] = {
     "id": {"type": "str", "required": True},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "enabled": {"type": "bool", "default": True},
-    "prefix": {"type": "str"},
-    "tags": {"type": "dict"},
+    "prefix": {"type": "str", **FILLED},
+    "tags": {"type": "dict", **FILLED},
     "size_greater_than": {"type": "int"},
     "size_less_than": {"type": "int"},
     "expire_days": {"type": "int"},
-    "expire_date": {"type": VALUE},
+    "expire_date": {"type": VALUE, **FILLED},
     "expire_all_versions": {"type": "bool"},
     "expire_delete_marker": {"type": "bool"},
     "delete_marker_expire_days": {"type": "int"},
     "noncurrent_expire_days": {"type": "int"},
     "noncurrent_expire_newer_versions": {"type": "int"},
     "transition_days": {"type": "int"},
-    "transition_date": {"type": VALUE},
-    "transition_tier": {"type": "str"},
+    "transition_date": {"type": VALUE, **FILLED},
+    "transition_tier": {"type": "str", **FILLED},
     "noncurrent_transition_days": {"type": "int"},
-    "noncurrent_transition_tier": {"type": "str"},
+    "noncurrent_transition_tier": {"type": "str", **FILLED},
     "abort_incomplete_multipart_days": {"type": "int"},
 }
 _ACTIONS = (
@@ -260,9 +261,11 @@ def _element(name: str, value: Any) -> ElementTree.Element:
     only_keys(value, _KEYS[name])
     for key, item in value.items():
         inside = _ELEMENTS.get(key) or key
-        several = isinstance(item, list) and (item or inside in _KEYS)
-        for one in item if several else [item]:
-            if one is None or (one == {} and inside in _KEYS):
+        # Exports write "" for no prefix, and for a tag without a value.
+        if item in (None, []) or (item == "" and key not in ("ID", "Prefix", "Value")):
+            raise NotPossible(f"{key} is empty: give a value, or remove the key")
+        for one in item if isinstance(item, list) else [item]:
+            if one == {} and inside in _KEYS:
                 continue
             if inside != "Tag" and element.find(inside) is not None:
                 raise NotPossible(

@@ -16,6 +16,7 @@ from xml.etree import ElementTree
 
 from ..._api.errors import NotPossible
 from ..._engine.canonical import names
+from ..._engine.validation import FILLED
 from . import rules as shared
 from .rules import inner, tag
 
@@ -24,8 +25,8 @@ SPEC: dict[str, dict[str, Any]] = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "arn": {"type": "str"},
     "events": {"type": "list", "elements": "str"},
-    "prefix": {"type": "str"},
-    "suffix": {"type": "str"},
+    "prefix": {"type": "str", **FILLED},
+    "suffix": {"type": "str", **FILLED},
 }
 _ARN = re.compile(r"arn:minio:sqs:[^:]*:([^:]+:[^:]+)")
 _EVENTS = {

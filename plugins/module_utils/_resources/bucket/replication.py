@@ -20,12 +20,12 @@ from xml.etree import ElementTree
 
 from ..._api.client import Client
 from ..._api.errors import NotPossible, Problem, Rejected
-from ..._engine.canonical import size
+from ..._engine.canonical import located, size
 from ..._engine.lists import is_whole
 from ..._engine.model import SENT
 from ..._engine.resource import UPDATE_SECRET
 from ..._engine.source import Source
-from ..._engine.validation import VALUE
+from ..._engine.validation import FILLED, VALUE
 from .. import exports
 from . import rules as shared
 from .facets import FACETS
@@ -49,8 +49,8 @@ SPEC: dict[str, dict[str, Any]] = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "enabled": {"type": "bool", "default": True},
     "priority": {"type": "int", "default": 0},
-    "prefix": {"type": "str"},
-    "tags": {"type": "dict"},
+    "prefix": {"type": "str", **FILLED},
+    "tags": {"type": "dict", **FILLED},
     "delete_markers": {"type": "bool", "default": True},
     "deletes": {"type": "bool", "default": True},
     "existing_objects": {"type": "bool", "default": True},
@@ -186,7 +186,7 @@ def _wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
         if option.get(name) is not None:
             result[name] = option[name]
     if "bandwidth" in result:
-        result["bandwidth"] = size(result["bandwidth"])
+        result["bandwidth"] = located("bandwidth", size, result["bandwidth"])
         if 0 < result["bandwidth"] < _LEAST_BANDWIDTH:
             raise NotPossible(
                 "the bandwidth of a target must be 0 (unlimited) or at least 100MB per second"

@@ -19,7 +19,7 @@ from ..._engine.lists import AUTHORITATIVE, is_whole
 from ..._engine.model import Field, Observed, Plan, Wanted, filled
 from ..._engine.resource import Resource
 from ..._engine.source import Source
-from ..._engine.validation import VALUE
+from ..._engine.validation import UNSPLIT, VALUE
 from . import cors, facets, lifecycle, notification, protection, replication, rules
 from .facets import FACETS
 
@@ -94,6 +94,12 @@ def tiers_of(lifecycle_rules: Iterable[Mapping[str, Any]]) -> set[str]:
     return {rule[option] for rule in lifecycle_rules for option in options if option in rule}
 
 
+def _is_name(name: str) -> bool:
+    """Whether the server would create a bucket with this name (minio-go, pkg/s3utils/utils.go)."""
+    reserved = re.search(r"^minio$|^(\d+\.){3}\d+$|\.\.|\.-|-\.", name)
+    return bool(re.fullmatch("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", name)) and not reserved
+
+
 def _versioning(written: Any) -> Any:
     """Also accept "Enabled" (AWS) and true (Terraform) for the versioning option."""
     if isinstance(written, str):
@@ -139,7 +145,11 @@ class Bucket(Resource):
             {"type": "str", "choices": ["enabled", "suspended"]},
             translate=_versioning,
         ),
-        Field("versioning_excluded_prefixes", {"type": "list", "elements": "str"}, canonical.names),
+        Field(
+            "versioning_excluded_prefixes",
+            {"type": "list", "elements": "str", **UNSPLIT},
+            canonical.names,
+        ),
         Field("versioning_exclude_folders", {"type": "bool"}),
         Field("quota", {"type": VALUE}, canonical.size),
         Field("tags", {"type": "dict"}, canonical.tags, _merge_tags),
@@ -179,12 +189,15 @@ class Bucket(Resource):
     after = ("tier",)
 
     def canonical_name(self, name: str) -> str:
-        # In a URL, the names "", "." and ".." would address the server instead of a bucket.
-        if name.strip(".") and not re.search("[^a-z0-9.-]", name):
+        if _is_name(name):
             return name
         plain = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode().lower()
         better = re.sub("[^a-z0-9.]+", "-", plain).strip("-.")
-        raise NotPossible(f"{NAME}{f', such as {better}' if better else ''}")
+        if _is_name(better):
+            raise NotPossible(f"{NAME}, such as {better}")
+        raise NotPossible(
+            f"{NAME}. It must not be minio or an IP address, or have a dot beside a dot or hyphen"
+        )
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
         try:
@@ -194,8 +207,6 @@ class Bucket(Resource):
             # client can remove the bucket between two requests.
             if error.code == "NoSuchBucket":
                 return None
-            if error.code == "InvalidBucketName":
-                error.reason = NAME
             raise
 
     def _read(self, source: Source, wanted: Wanted) -> Observed:

@@ -34,6 +34,8 @@ HIDDEN = "(hidden)"
 _REDACTED = "*redacted*"
 # minio.service may write here. MinIO gives each notification target a folder in it.
 QUEUE_DIR = "/var/lib/minio-queue/events"
+# The server takes an empty value for the default, which grants or deletes more than most values.
+_WIDER_BY_DEFAULT = ("cors_allow_origin", "enable", "root_access", "stale_uploads_expiry")
 
 Values = Mapping[str, str]
 
@@ -46,6 +48,11 @@ def _settings(values: Mapping[str, Any]) -> dict[str, str | None]:
         raise NotPossible(
             f"{', '.join(revealing)} contains a credential: move it from settings to secrets"
         )
+    for key, value in result.items():
+        if key in _WIDER_BY_DEFAULT and value == "":
+            raise NotPossible(f"{key} is empty: give a value, or write null for the default")
+        if key == "stale_uploads_expiry" and value:
+            canonical.located(key, canonical.nanoseconds, value)
     return result
 
 
