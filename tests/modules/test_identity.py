@@ -354,7 +354,8 @@ def test_invalid_ldap_or_openid_settings_are_rejected(run, directory, provider):
         ),
     ):
         for check in refusing(words):
-            result = run(module, params, check=check)
+            given = {name: value for name, value in params.items() if value is not None}
+            result = run(module, given, check=check)
             assert result["failed"] and words in result["msg"] and "in it" not in result["msg"], (
                 result
             )

@@ -495,11 +495,21 @@ REFUSED = [
     ),
     (state({**RULE, "target": {**to("one"), "endpoint": "127.0.0.1:9000"}}), "http://host:port"),
     (
-        state({**RULE, "target": {**to("one"), "secret_key": None}}),
+        state(
+            {
+                **RULE,
+                "target": {key: value for key, value in to("one").items() if key != "secret_key"},
+            }
+        ),
         "needs access_key and secret_key",
     ),
     (
-        state({**RULE, "target": {**to("one"), "access_key": None}}),
+        state(
+            {
+                **RULE,
+                "target": {key: value for key, value in to("one").items() if key != "access_key"},
+            }
+        ),
         "needs access_key and secret_key",
     ),
     (

@@ -71,13 +71,15 @@ def sites(clusters):
 
 
 def site(sites, name, **more):
-    return {
+    """An option that is None is left out."""
+    options = {
         "name": name,
         "endpoint": sites[name].url,
         "access_key": ACCESS_KEY,
         "secret_key": SECRET_KEY,
         **more,
     }
+    return {key: value for key, value in options.items() if value is not None}
 
 
 def desired(sites, *names, **more):
