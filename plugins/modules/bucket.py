@@ -388,9 +388,11 @@ options:
             type: int
           proxy:
             description:
-              - Whether reads of objects that have not been replicated here yet are proxied to the
-                remote server. Enabled by default for new targets.
+              - Whether this cluster serves an object that it lacks from the remote server. That
+                includes objects that it has expired or deleted, so turn it on only for two sites
+                that replicate to each other.
             type: bool
+            default: false
   replication_authoritative:
     description:
       - Whether rules that are not in O(replication) are removed.

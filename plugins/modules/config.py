@@ -44,6 +44,8 @@ options:
       - As with C(mc), a new target is enabled unless C(enable) is set.
       - A new notification target gets the C(queue_dir) C(/var/lib/minio-queue/events), if the
         server can create it. MQTT then gets C(qos) 1. An empty C(queue_dir) means no queue.
+      - A new audit target gets a C(queue_dir) of its own in C(/var/lib/minio-queue), and a new AMQP
+        target gets C(delivery_mode) 2 and C(publisher_confirms).
       - Put credentials, such as C(auth_token) or a C(connection_string) with a password, in
         O(secrets).
     type: dict

@@ -65,7 +65,7 @@ STATES = [
                 bandwidth="200MB",
                 bucket_lookup="path",
                 health_check_seconds=30,
-                proxy=False,
+                proxy=True,
             ),
         },
         replication_authoritative=True,
@@ -245,13 +245,13 @@ def test_module_reports_no_change_for_equivalent_replication_rules_made_by_mc(
         "20",
         "--disable-proxy",
     )
-    target = {"endpoint": second.url, "bucket": "one"}
+    target = {"endpoint": second.url, "bucket": "one", "proxy": True}
     states = [
         {"id": "plain", "priority": 3, "target": target},
         {
             "id": "plain",
             "priority": 3,
-            "target": {**to("one", health_check_seconds=60), "endpoint": second.url},
+            "target": {**to("one", health_check_seconds=60), **target},
         },
         {
             "id": "all",
@@ -676,3 +676,14 @@ def test_1000_replication_rules_are_accepted_and_1001_are_rejected(
         )
     monkeypatch.setattr(Limit, "problem", lambda limit, measured: None)
     assert ", HTTP 4" in run("bucket", desired(1001))["msg"]
+
+
+def test_removed_object_is_not_served_from_the_replica(run, server, second, located):
+    name, s3 = server.new("replicated"), server.boto3()
+    rule = {**RULE, "deletes": False, "target": to("one")}
+    run("bucket", located({"name": name, **state(rule)}))
+    version = s3.put_object(Bucket=name, Key=name, Body=b"personal data")["VersionId"]
+    assert arrives(second, "one", name, b"personal data")
+    s3.delete_object(Bucket=name, Key=name, VersionId=version)
+    with pytest.raises(s3.exceptions.NoSuchKey):
+        s3.get_object(Bucket=name, Key=name)

@@ -22,6 +22,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.write import
     verify,
     write,
 )
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.config import durable
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.config import (
     resource as config_module,
 )
@@ -654,11 +655,20 @@ def test_config_export_has_only_non_default_settings_and_no_credentials(
             "settings": {
                 "enable": "off",
                 "endpoint": "https://siem.example.com/",
+                "queue_dir": f"{durable.QUEUES}/audit_webhook-siem",
                 "queue_size": "7",
             },
         },
         {"name": "compression", "settings": {"enable": "on", "mime_types": ""}},
-        {"name": "notify_amqp:queue", "settings": {"enable": "off", "exchange": "e"}},
+        {
+            "name": "notify_amqp:queue",
+            "settings": {
+                "delivery_mode": "2",
+                "enable": "off",
+                "exchange": "e",
+                "publisher_confirms": "on",
+            },
+        },
         {"name": "notify_postgres:db", "settings": {"enable": "off", "table": "events"}},
         {
             "name": "notify_webhook:hook",
@@ -668,7 +678,7 @@ def test_config_export_has_only_non_default_settings_and_no_credentials(
     ]
     for target in expected:
         if target["name"].startswith("notify_"):
-            target["settings"]["queue_dir"] = config_module.QUEUE_DIR
+            target["settings"]["queue_dir"] = f"{durable.QUEUES}/events"
     secret = [
         ("audit_webhook:siem", "auth_token"),
         ("notify_amqp:queue", "url"),

@@ -195,7 +195,7 @@ class Replica:
             "users": [{"name": RETURN, "policies": [RETURN], **login}],
         }
         sites.apply(sites.primary, desired(account))
-        target = {"endpoint": self.endpoint, "access_key": RETURN, "proxy": False, **login}
+        target = {"endpoint": self.endpoint, "access_key": RETURN, **login}
         rules = [
             _beside_others(there, self._rule(there, {**target, "bucket": here}))
             for there, here in self.buckets.items()

@@ -110,7 +110,7 @@ def module(nodes: Nodes, name: str, /, **params: Any) -> dict[str, Any]:
 @pytest.fixture(autouse=True)
 def own_queue(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> str:
     """Keep the default queue of new notification targets out of this machine's /var/lib."""
-    from ansible_collections.oracle1.minio.plugins.module_utils._resources.config import resource
+    from ansible_collections.oracle1.minio.plugins.module_utils._resources.config import durable
 
-    monkeypatch.setattr(resource, "QUEUE_DIR", str(tmp_path_factory.getbasetemp() / "events"))
-    return resource.QUEUE_DIR
+    monkeypatch.setattr(durable, "QUEUES", str(tmp_path_factory.getbasetemp() / "queues"))
+    return f"{durable.QUEUES}/events"

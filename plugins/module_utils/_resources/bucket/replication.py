@@ -42,7 +42,7 @@ _TARGET: dict[str, dict[str, Any]] = {
     "bandwidth": {"type": VALUE},
     "bucket_lookup": {"type": "str", "choices": ["auto", "path", "dns"]},
     "health_check_seconds": {"type": "int"},
-    "proxy": {"type": "bool"},
+    "proxy": {"type": "bool", "default": False},
 }
 SPEC: dict[str, dict[str, Any]] = {
     "id": {"type": "str", "required": True},
@@ -65,7 +65,7 @@ ATTRIBUTES: dict[str, Any] = {
     "bandwidth": 0,
     "bucket_lookup": "auto",
     "health_check_seconds": 0,
-    "proxy": True,
+    "proxy": False,
 }
 # Maps each setting of a replication target to the admin API query parameter that updates it. Region
 # and bucket are missing because MinIO cannot update them.

@@ -21,7 +21,7 @@ from ..._engine import canonical
 from ..._engine.model import Field, Observed, Plan, Wanted
 from ..._engine.resource import Resource
 from ..._engine.source import Source
-from . import history
+from . import durable, history
 from .keys import DEFAULTS, DYNAMIC, OTHER_KINDS, REVEALING, SECRET, USERINFO, Help
 from .notation import command, printed, texts, unwritable
 from .secrets import compare
@@ -32,8 +32,6 @@ CONFIGURATION = "configuration"
 # Placeholder for a value that is set but not shown by the server.
 HIDDEN = "(hidden)"
 _REDACTED = "*redacted*"
-# minio.service may write here. MinIO gives each notification target a folder in it.
-QUEUE_DIR = "/var/lib/minio-queue/events"
 # The server takes an empty value for the default, which grants or deletes more than most values.
 _WIDER_BY_DEFAULT = ("cors_allow_origin", "enable", "root_access", "stale_uploads_expiry")
 
@@ -110,12 +108,12 @@ class Config(Resource):
             # A new target, such as notify_webhook:app, has nothing to reset, so skip null values.
             # The target is enabled unless the user sets `enable`.
             given = {key: value for key, value in desired.items() if value is not None}
-            settings = {"enable": "on", **_default_queue(wanted), **given} if desired else {}
+            settings = {"enable": "on", **durable.defaults(wanted), **given} if desired else {}
         else:
             help_ = observed.facts["help"]
             if _enables(wanted.values, observed.facts):
                 settings["enable"] = "on"
-                settings |= {} if observed.facts["overridden"] else _default_queue(wanted)
+                settings |= {} if observed.facts["overridden"] else durable.defaults(wanted)
             for key, value in desired.items():
                 asked = help_.default(key) if value is None else value
                 now = observed.values["settings"].get(key, "")
@@ -435,17 +433,6 @@ def _enables(values: Mapping[str, Any], facts: Mapping[str, Any]) -> bool:
     return "enable" in facts["known"] and not facts["configured"]
 
 
-def _default_queue(wanted: Wanted) -> dict[str, str]:
-    """Return the settings that give a new notification target a queue, unless the user decides."""
-    subsystem, given = wanted.name.partition(":")[0], wanted.values.get("settings") or {}
-    if not subsystem.startswith("notify_") or "queue_dir" in given:
-        return {}
-    if subsystem == "notify_mqtt" and given.get("qos") not in ("1", "2"):
-        # MinIO rejects a queue with its default QoS, 0.
-        return {} if "qos" in given else {"queue_dir": QUEUE_DIR, "qos": "1"}
-    return {"queue_dir": QUEUE_DIR}
-
-
 def _refuse_overridden(settings: Values, facts: Mapping[str, Any]) -> str | None:
     for key, (variable, value) in facts["overridden"].items():
         if key in settings and not facts["help"].same(key, settings[key], value):
@@ -470,14 +457,27 @@ def _changes(
 
 
 def _set(client: Client, wanted: Wanted, values: Values, attempt: str) -> None:
+    def send(settings: Values) -> None:
+        _send(client, "PUT", "set-config-kv", command(wanted.name, settings), attempt)
+
+    # A server that this collection has not installed may be unable to create the default queue.
+    own = {key: value for key, value in values.items() if key not in durable.queue(wanted)}
     try:
-        _send(client, "PUT", "set-config-kv", command(wanted.name, values), attempt)
+        send(values)
     except Rejected as error:
-        # A server that this collection has not installed may be unable to create the default queue.
-        own = {key: value for key, value in values.items() if key not in _default_queue(wanted)}
         if "queue store" not in error.reason or own == values:
             raise
-        _send(client, "PUT", "set-config-kv", command(wanted.name, own), attempt)
+        send(own)
+    # It then accepts a Kafka audit target all the same, and drops its entries.
+    if own != values and wanted.name.startswith("audit_kafka") and _kafka_is_offline(client):
+        send({**own, "queue_dir": ""})
+        if _kafka_is_offline(client):
+            send(values)
+
+
+def _kafka_is_offline(client: Client) -> bool:
+    services = client.admin("GET", "info", attempt="check the audit target").json()["services"]
+    return {"kafka": {"status": "offline"}} in services.get("audit", ())
 
 
 def _send(client: Client, method: str, path: str, text: str, attempt: str) -> None:
