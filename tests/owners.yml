@@ -45,6 +45,7 @@ modules:
   - playbooks/{configure,credentials,heal,report,resync,rewind,status}.yml
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
+  - roles/minio_{cluster/tasks/retire_account,backup/tasks/account,prometheus/tasks/account}.yml
   - docs/{backup,buckets,configuration,credentials,load_balancer,replication,security}.md
   - docs/reference/own_playbooks.md
   - &emergencies "{docs/emergencies.md,tests/support/emergencies.py}"

@@ -126,7 +126,7 @@ options:
     version_added: 1.4.0
   prune_keep:
     description: Names of objects that O(prune) never removes, for example accounts that other tasks
-      manage.
+      manage. A name that ends with C(*) stands for all names that begin with it.
     type: list
     elements: str
     default: []

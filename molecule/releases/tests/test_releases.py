@@ -231,6 +231,12 @@ def test_collection_upgrade_under_load_loses_no_data(cluster):
     announced = {
         f"iam-assets/policies.json {name}" for name in re.findall(r"policy ([\w-]+)", said)
     }
+    # The accounts for monitoring and backups get the cluster's name, and keep their secret keys.
+    for old, new in (("prometheus", "oracle1-prometheus"), ("oracle1-backup", "oracle1-backup")):
+        if user := settings.get(f"iam-assets/users.json {old}"):
+            assert f"iam-assets/users.json {old}" not in after
+            assert after[f"iam-assets/users.json {new}-oracle1"] == user
+        announced |= {name for name in changed if name.endswith(f".json {old}")}
     assert set(changed) <= announced
     for node, old, new in zip(NODES, before, restarted(), strict=True):
         assert old == new or re.search(rf"{node} restarts, \d of", said), (

@@ -119,7 +119,7 @@ def test_minio_account_of_prometheus_has_no_s3_permissions(cluster):
         endpoint_url=cluster.endpoint,
         verify=cluster.ca,
         region_name="us-east-1",
-        aws_access_key_id="prometheus",
+        aws_access_key_id="oracle1-prometheus-oracle1",
         aws_secret_access_key=secret("user:prometheus"),
         config=Config(s3={"addressing_style": "path"}),
     )

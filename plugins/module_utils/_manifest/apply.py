@@ -37,6 +37,7 @@ from .._resources.rotation import rotating
 from . import grants
 from .derived import Derived
 from .directory import guard_switch, postpone, translate
+from .foreign import Foreign
 from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
 from .restart import awaited, hold_back, waiting_for
@@ -329,9 +330,8 @@ def run() -> None:
     """Entry point of the Ansible module `apply`."""
     module = start(options(), kind=Reconciling, read=_read)
     params = module.params
-    pruning = Pruning(
-        params["prune"], params["prune_empty"], params["prune_force"], params["prune_keep"]
-    )
+    foreign = Foreign(params["prune_keep"])
+    pruning = Pruning(params["prune"], params["prune_empty"], params["prune_force"], foreign)
     derived = Derived(**json.loads(params.pop("derived") or "{}"))
     refused: dict[str, Any] = {}
     client: Client | None = None

@@ -10,7 +10,7 @@ becomes an access key of the administrator, with the user's name, secret key and
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -290,7 +290,7 @@ def _unfit(
 # -- switching SSO on ------------------------------------------------------------------------------
 
 
-def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> None:
+def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Container[str]) -> None:
     """Fail the step that enables LDAP or Keycloak if an existing account would lose access.
 
     outcomes: the planned changes, including pruning. keep: accounts that other tasks manage.
@@ -310,12 +310,12 @@ def guard_switch(source: Source, outcomes: Sequence[Outcome], keep: Collection[s
             outcome.plan, outcome.error = Plan(before, before), problem
 
 
-def _losses(source: Source, outcomes: Sequence[Outcome], keep: Collection[str]) -> Iterator[str]:
+def _losses(source: Source, outcomes: Sequence[Outcome], keep: Container[str]) -> Iterator[str]:
     """Yield an error, with the fix, for each account that would lose access under LDAP."""
     planned = {(outcome.wanted.resource, outcome.wanted.name): outcome for outcome in outcomes}
     policies = _policies(outcome.wanted for outcome in outcomes)
     users = _working(source, outcomes, USER)
-    for name in sorted(users.keys() - set(keep)):
+    for name in sorted(name for name in users if name not in keep):
         if (USER, name) not in planned:
             yield (
                 f"user {name} would be locked out by enabling LDAP: add the user to the manifest, "

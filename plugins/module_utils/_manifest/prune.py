@@ -11,7 +11,7 @@ reset or removed by name.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable
 
@@ -66,7 +66,7 @@ class Pruning:
     kinds: Sequence[str]
     empty: Sequence[str] = ()
     force: bool = False
-    keep: Sequence[str] = ()
+    keep: Container[str] = ()
     kept: list[dict[str, str]] = field(default_factory=list)
 
     @property
@@ -136,11 +136,10 @@ class Pruning:
         needs = self._needs(source, planned, each)
         # The access keys that nothing protects do not keep their user, but go with it.
         protected = {*planned, *((one["kind"], one["name"]) for one in self.kept)}
-        protected |= {("service_account", stored_name(name)) for name in self.keep}
         keys = {
             who: needs.pop(who)
             for who in sorted(needs.keys() - protected)
-            if who[0] == "service_account"
+            if who[0] == "service_account" and who[1] not in self.keep
         }
         while True:
             # Do not prune a resource that a remaining resource needs, such as a user's policy.
@@ -169,13 +168,12 @@ class Pruning:
         Only the types selected for pruning are listed.
         """
         result = {}
-        keep = {*map(comparable, self.keep), *map(stored_name, self.keep)}
         for key in [key for key in MANIFEST if key in self.kinds]:
             for name in _names(source, key, planned):
                 wanted = self._absent(key, name)
                 candidate = wanted.resource.kind, wanted.name
                 built_in = key == "policies" and wanted.name in BUILT_IN
-                stays = built_in or comparable(wanted.name) in keep
+                stays = built_in or wanted.name in self.keep
                 if candidate not in planned and not stays:
                     result[candidate] = wanted
         return result

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Any
 
 from .._api.errors import NotPossible, Rejected
@@ -20,8 +20,8 @@ from .manifest import MANIFEST
 class Unlisted:
     """keep: names of the accounts and policies that other tasks manage."""
 
-    def __init__(self, source: Source, outcomes: Sequence[Outcome], keep: Iterable[str]) -> None:
-        self._source, self._keep = source, set(keep)
+    def __init__(self, source: Source, outcomes: Sequence[Outcome], keep: Container[str]) -> None:
+        self._source, self._keep = source, keep
         self._planned = {
             (outcome.wanted.resource.kind, comparable(outcome.wanted.name)): outcome
             for outcome in outcomes
@@ -62,18 +62,19 @@ class Unlisted:
             return ""
         there: Mapping[str, Any] = {**observed.values, **(outcome.plan.after if outcome else {})}
         attachment = self._planned.get(("policy_attachment", comparable(f"{resource.kind}:{name}")))
-        known = self._keep if name in self._keep else set()
+        known = self._keep if name in self._keep else ()
         said = []
         if not outcome and not known:
             said.append(f"a key of {there['user']}" if there.get("user") else "exists")
         for option in ("policies", "members"):
-            granted = {*known, *_listed(outcome, option), *_listed(attachment, option)}
-            if extra := sorted(set(there.get(option) or ()) - granted):
+            granted = {*_listed(outcome, option), *_listed(attachment, option)}
+            held = {one for one in there.get(option) or () if one not in known}
+            if extra := sorted(held - granted):
                 said.append(f"{option}: {', '.join(extra)}")
         return "; ".join(said)
 
     def _policy(self, key: str, name: str, outcome: Outcome | None) -> str:
-        if outcome or name not in self._granted - self._keep:
+        if outcome or name not in self._granted or name in self._keep:
             return ""
         observed = observe(self._source, everything_of(MANIFEST[key], name))
         own = observed and MANIFEST[key].describe(name, observed)

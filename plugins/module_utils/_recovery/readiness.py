@@ -13,6 +13,7 @@ from .._api.client import Client
 from .._engine.progress import Progress
 from .._engine.run import expired
 from .._manifest.apply import reconcile
+from .._manifest.foreign import Foreign
 from .._operations.versions import Bucket, some
 from .._resources.bucket.replication import RETURN
 from .._resources.user import USER
@@ -47,7 +48,8 @@ def gaps(sites: Sites) -> Iterator[str]:
     yield from expired(desired(sites.manifest))
     if sites.primary_answers:
         listed = {user["name"] for user in sites.manifest.get("users", ())}
-        known = {*listed, *USER.names(sites.standby), RETURN, "prometheus", "oracle1-backup"}
+        own = ("prometheus", "oracle1-prometheus*", "oracle1-backup", "oracle1-backup-*")
+        known = Foreign((*listed, *USER.names(sites.standby), RETURN, *own))
         unknown = [name for name in USER.names(sites.primary) if name not in known]
         if unknown:
             yield f"users outside the manifest cannot log in there: {some(unknown, len(unknown))}"

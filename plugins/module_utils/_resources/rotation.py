@@ -10,7 +10,7 @@ keeps the temporary credentials of a removed user, which work again for a new us
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timezone
 from typing import Any
 
@@ -30,7 +30,7 @@ def rotating(
     client: Client,
     outcomes: Sequence[Outcome],
     check_mode: bool,
-    keep: Collection[str] = (),
+    keep: Container[str] = (),
     each: Callable[..., Iterable[Any]] = map,
 ) -> Iterator[None]:
     """Surround the writes of these plans. Afterwards the outcomes have their notes and errors.
@@ -45,7 +45,7 @@ def rotating(
         return
     listed = {one.wanted.name for one in outcomes if one.wanted.resource is SERVICE_ACCOUNT}
     users = [one for one in replaced if one.wanted.resource is USER]
-    rotation = _Rotation(client, users, {*keep, *listed, client.access_key, SITE_REPLICATOR})
+    rotation = _Rotation(client, users, {*listed, client.access_key, SITE_REPLICATOR}, keep)
     if not check_mode:
         # Before the writes, because the next run could not see what an interrupted one has left.
         retired.add(client, rotation.fingerprints(replaced, removed))
@@ -72,8 +72,10 @@ def _is_replaced(outcome: Outcome) -> bool:
 class _Rotation:
     """Finds and revokes the access keys and temporary credentials of the rotated users."""
 
-    def __init__(self, client: Client, users: Sequence[Outcome], keep: set[str]) -> None:
-        self._client, self._keep = client, keep
+    def __init__(
+        self, client: Client, users: Sequence[Outcome], needed: set[str], keep: Container[str]
+    ) -> None:
+        self._client, self._needed, self._keep = client, needed, keep
         self._tokens = _tokens(client) if users else {}
         self._removed: dict[str, set[str]] = {}
         self.look()
@@ -97,7 +99,7 @@ class _Rotation:
     def _unlisted(self, outcome: Outcome) -> list[str]:
         user = outcome.wanted.name
         keys = _keys(self._client, user) if self._accounts is None else self._owned.get(user, [])
-        kept = outcome.wanted.options.get("keep_access_keys") or ()
+        kept = {*self._needed, *(outcome.wanted.options.get("keep_access_keys") or ())}
         return [key for key in keys if key not in self._keep and key not in kept]
 
     def revoke_tokens(self, user: str) -> Problem | None:

@@ -1,7 +1,6 @@
 ---
 - name: account | Create the account for backups
   oracle1.minio.apply:
-    derive_secrets: true
     assume_empty_if_unreachable: true
     manifest: "{{ __minio_backup_manifest }}"
   module_defaults:

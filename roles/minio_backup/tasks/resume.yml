@@ -6,12 +6,11 @@
 # An account from a linked site has another secret key, and does not count.
 - name: resume | Look for this cluster's backup account
   oracle1.minio.apply:
-    derive_secrets: true
     assume_empty_if_unreachable: true
     manifest:
-      policies: "{{ __minio_backup_manifest.policies }}"
-      # A policy that somebody has attached does not make it another cluster's account.
-      users: "{{ __minio_backup_manifest.users | map('combine', {'policies_authoritative': false}) }}"
+      users:
+        - {name: "{{ __minio_backup_account }}", secret_key: "{{ __minio_backup_secret }}"}
+        - {name: "{{ __minio_backup_former }}", secret_key: "{{ __minio_backup_secret }}"}
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   register: __minio_backup_lookup

@@ -26,3 +26,12 @@
     units: "{{ [] if inventory_hostname == __minio_backup_host else __minio_backup_stopped }}"
     files: "{{ ([] if inventory_hostname == __minio_backup_host else __minio_backup_removed) + __minio_backup_records }}"
   when: __minio_backup_host in ansible_play_hosts or not __minio_backup_seen.member.backup.timer
+
+- name: schedule | Remove the account of earlier releases
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_cluster
+    tasks_from: retire_account
+    rolespec_validate: false
+  vars:
+    __minio_retired: {user: "{{ __minio_backup_former }}", policy: "{{ __minio_backup_former }}"}
+  when: __minio_backup_host in ansible_play_hosts

@@ -19,3 +19,12 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   when: __minio_backup_has_account
+
+- name: turn_off | Remove the account of earlier releases
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_cluster
+    tasks_from: retire_account
+    rolespec_validate: false
+  vars:
+    __minio_retired: {user: "{{ __minio_backup_former }}", policy: "{{ __minio_backup_former }}"}
+  when: __minio_backup_has_account

@@ -12,7 +12,7 @@ __minio_backup_is_off: "{{ not minio_backup_schedule }}"
 # The two traces of an earlier backup.yml: a timer or a record on any node, and the account with this cluster's secret key.
 __minio_backup_states: "{{ ansible_play_hosts | map('extract', hostvars, ['__minio_backup_seen', 'member', 'backup']) }}"
 __minio_backup_is_recorded: "{{ (__minio_backup_states | selectattr('timer') + __minio_backup_states | selectattr('host')) | length > 0 }}"
-__minio_backup_has_account: "{{ 'unchanged' in __minio_backup_lookup.results | default([]) | rejectattr('kind', 'eq', 'policy') | map(attribute='action') }}"
+__minio_backup_has_account: "{{ 'unchanged' in __minio_backup_lookup.results | default([]) | map(attribute='action') }}"
 
 __minio_backup_packages: {Debian: [openssl], RedHat: [openssl]}
 __minio_backup_program_dir: /usr/local/lib/oracle1-minio-backup
@@ -64,8 +64,10 @@ __minio_backup_fetched: >-
   {{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}/backups/{{ minio_cluster_name }}/{{ minio_backup_restore_archive | basename }}
 
 # The MinIO user that makes the backups, and its policy. The policy includes admin:ConfigUpdate, because MinIO has no read-only
-# permission for its configuration.
-__minio_backup_account: oracle1-backup
+# permission for its configuration. Linked sites share their users, so both have the cluster's name.
+__minio_backup_account: oracle1-backup-{{ minio_cluster_name }}
+# Given in the manifest, so that it is not refused as retired when the backups are turned on again.
+__minio_backup_secret: "{{ lookup('oracle1.minio.secret', 'user:oracle1-backup') }}"
 __minio_backup_policy:
   Version: "2012-10-17"
   Statement:
@@ -73,11 +75,9 @@ __minio_backup_policy:
       Action: [admin:ConfigUpdate, admin:ExportBucketMetadata, admin:ExportIAM]
 __minio_backup_manifest:
   policies: [{name: "{{ __minio_backup_account }}", policy: "{{ __minio_backup_policy }}"}]
-  users:
-    - name: "{{ __minio_backup_account }}"
-      policies: ["{{ __minio_backup_account }}"]
-      # Given, so that it is not refused as retired when the backups are turned on again.
-      secret_key: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_backup_account) }}"
+  users: [{name: "{{ __minio_backup_account }}", secret_key: "{{ __minio_backup_secret }}", policies: ["{{ __minio_backup_account }}"]}]
+# Up to 1.5.0, the user and its policy had this name.
+__minio_backup_former: oracle1-backup
 
 __minio_backup_settings:
   name: cluster
@@ -89,6 +89,6 @@ __minio_backup_settings:
   endpoints: "{{ ([inventory_hostname] + __minio_nodes) | unique | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) }}"
   ca_file: "{{ __minio_ca_file if __minio_tls else '' }}"
   access_key: "{{ __minio_backup_account }}"
-  secret_key: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_backup_account) }}"
+  secret_key: "{{ __minio_backup_secret }}"
   paths: "{{ minio_backup_paths }}"
   metrics: "{{ __minio_backup_metrics_dir }}/oracle1_minio_backup.prom"

@@ -464,3 +464,11 @@ argument_specs:
         description: Password of C(minio_prometheus_web_user).
         type: str
         no_log: true
+
+  retire_account:
+    short_description: Internal. Remove an account that earlier releases created, if it is this cluster's
+    description: For the roles and playbooks of this collection.
+    options:
+      __minio_retired:
+        description: The name of the C(user), and optionally of a C(policy) that goes with it.
+        type: dict

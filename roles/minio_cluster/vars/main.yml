@@ -56,6 +56,9 @@ __minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars)
 # The private CA: its key, its certificate and the bundle to trust. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
 __minio_tls_ca: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
 
+# The monitoring and backup accounts and their policies, also those of linked sites. Roles manage them, so they are never pruned.
+__minio_own_accounts: [prometheus, oracle1-prometheus, oracle1-prometheus-*, oracle1-backup, oracle1-backup-*]
+
 # Connection options for all modules that call the S3 or admin API.
 __minio_api:
   endpoint: "{{ minio_api_endpoint }}"

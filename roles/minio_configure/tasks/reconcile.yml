@@ -5,7 +5,7 @@
     # In check mode on hosts without MinIO, report all objects as new instead of failing. A real run ignores this option.
     assume_empty_if_unreachable: true
     prune: "{{ minio_configure_prune }}"
-    prune_keep: "{{ __minio_configure_others }}"
+    prune_keep: "{{ __minio_own_accounts }}"
     unlisted: "{{ minio_configure_unlisted if ansible_check_mode else 'ignore' }}"
     # If one part has replaced another, undef() fails the task, even in playbooks that skip preflight.
     manifest: "{{ undef(hint=__minio_duplicates.problems | join('. ')) if __minio_duplicates.problems else __minio_configure_parts | oracle1.minio.manifest }}"

@@ -4,11 +4,9 @@ __minio_configure_names: "{{ query('ansible.builtin.varnames', '^minio_configure
 # The manifest variables, as {name: value}.
 __minio_configure_parts: "{{ dict(__minio_configure_names | zip(query('ansible.builtin.vars', *__minio_configure_names))) }}"
 
-# The monitoring and backup accounts and their policies. Other roles manage them, so they are never pruned.
-__minio_configure_others: [prometheus, oracle1-prometheus, oracle1-backup]
 # An error for each name in minio_secret_generations that is no credential.
 __minio_configure_unknown: >-
-  {{ query('oracle1.minio.unknown_generations', *(__minio_configure_accounts | list + __minio_configure_others | map('regex_replace', '^', 'user:')
+  {{ query('oracle1.minio.unknown_generations', *(__minio_configure_accounts | list
   + minio_accounts | default([]) | map(attribute='successor', default='') | map('regex_replace', '^', 'service_account:'))) }}
 
 # Whether the run changed a setting that MinIO reads only at startup.

@@ -10,5 +10,15 @@
   ansible.builtin.include_tasks: "{{ 'monitor' if __minio_is_monitor else 'export' }}.yml"
   when: __minio_is_monitor or not __minio_monitors
 
+- name: Remove the account of earlier releases
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_cluster
+    tasks_from: retire_account
+    rolespec_validate: false
+  vars:
+    __minio_retired: {user: prometheus}
+  # A monitor that this run leaves out still has the token of that account.
+  when: __minio_monitors is subset(ansible_play_hosts)
+
 - name: Configure and start the monitoring services
   ansible.builtin.import_tasks: service.yml

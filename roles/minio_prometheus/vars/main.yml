@@ -79,9 +79,9 @@ __minio_prometheus_collector_config: /etc/oracle1-minio-collect.json
 __minio_prometheus_export: "{{ minio_prometheus_export_dir | expanduser | realpath }}/{{ minio_cluster_name }}"
 __minio_prometheus_stamps: /run/oracle1-monitoring
 
-# The MinIO user that Prometheus scrapes as. It may only read metrics.
-__minio_prometheus_account: prometheus
-__minio_prometheus_account_secret: "{{ lookup('oracle1.minio.secret', 'user:' ~ __minio_prometheus_account) }}"
+# The MinIO user that Prometheus scrapes as. It may only read metrics. Linked sites share their users, so it has the cluster's name.
+__minio_prometheus_account: oracle1-prometheus-{{ minio_cluster_name }}
+__minio_prometheus_account_secret: "{{ lookup('oracle1.minio.secret', 'user:prometheus') }}"
 # The bcrypt hash of the password for the web interfaces of Prometheus and Alertmanager. Its salt ends in the letter O, because bcrypt accepts only a few
 # characters in the 22nd (last) position.
 __minio_prometheus_web_hash: >-
@@ -96,7 +96,6 @@ __minio_prometheus_manifest:
   users:
     - name: "{{ __minio_prometheus_account }}"
       secret_key: "{{ __minio_prometheus_account_secret }}"
-      update_secret: when_different
       policies: [oracle1-prometheus]
 
 # Inputs of the filter prometheus, which builds prometheus.yml.

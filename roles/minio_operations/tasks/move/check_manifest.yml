@@ -6,7 +6,7 @@
     manifest_file: "{{ minio_configure_manifest_file | default(omit, true) }}"
     derive_secrets: true
     prune: "{{ minio_configure_prune | default([]) }}"
-    prune_keep: [prometheus, oracle1-backup]
+    prune_keep: "{{ __minio_own_accounts }}"
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_move_old_api }}"
   check_mode: true
