@@ -134,12 +134,8 @@ def test_site_yml_keeps_the_backup_schedule(
     for host, results in run.results.items():
         member = {**results["member_info"]["member"], "backup": NOTHING | found.get(host, {})}
         results["member_info"] = {"member": member}
-        results["apply"] = {
-            "results": [
-                {"kind": "policy", "action": "unchanged"},
-                {"kind": "user", "action": account},
-            ]
-        }
+        # The account with the cluster's name, and that of earlier releases.
+        results["apply"] = {"results": [{"action": account}, {"action": "created"}]}
     done = {
         f"{step} {host}"
         for task in dry_run.tasks("site")

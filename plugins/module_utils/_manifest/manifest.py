@@ -308,9 +308,10 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
     for key, entries in manifest.items():
         result[key] = []
         for entry in unescaped(entries, _spec(key)):
-            found, wrong = understood(MANIFEST[key], entry)
             if key in grants.KEYS and not isinstance(entry.get(grants.OPTION, {}), Mapping):
-                wrong.append(f"{_subject(key, entry)}: {grants.SHAPE}")
+                problems.append(f"{_subject(key, entry)}: {grants.SHAPE}")
+                continue
+            found, wrong = understood(MANIFEST[key], entry)
             result[key] += [] if wrong else [found]
             problems += wrong
     return result, problems
