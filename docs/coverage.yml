@@ -270,7 +270,7 @@
     - feature: restart and freeze
       ours:
         - service
-        - server_restart
+      note: restart.yml restarts one node at a time
       terraform:
         - service_action
       mc: admin service
@@ -291,8 +291,7 @@
       mc: admin cluster iam, admin cluster bucket
       note: the role minio_backup makes the backups, encrypted and on a schedule
     - feature: token for metrics
-      ours:
-        - prometheus_token
+      note: monitoring.yml
       terraform:
         - prometheus_bearer_token
         - prometheus_config

@@ -8,6 +8,9 @@ breaking_changes:
   - >-
     Text in ``-e`` that is no ``NAME=VALUE`` pair stops the run. Ansible cut ``-e "minio_rewind_prefix=annual reports/"`` at the space.
     Write ``-e "minio_rewind_prefix='annual reports/'"``.
+  - >-
+    ``rewind.yml`` refuses an empty ``minio_rewind_key`` or ``minio_rewind_prefix``, which selected the whole bucket. Leave the variable out instead.
+    In an AWX survey, an empty answer still means all keys.
 removed_features:
   - |
     The names of version 0.1.0 are gone. Use the new name, or delete the line:

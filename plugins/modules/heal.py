@@ -41,7 +41,7 @@ options:
     description:
       - Bucket to heal. If omitted, the whole cluster is healed, including its configuration.
       - A heal of the whole cluster also repairs bucket settings on the patched server. For other
-        releases use M(oracle1.minio.heal_bucket_settings).
+        releases use C(playbooks/heal.yml).
     type: str
   prefix:
     description:

@@ -11,7 +11,7 @@ version_added: 1.0.0
 description:
   - Restarts all servers at once, and waits until every server that was online responds with a newer
     start time. Clients see a few seconds of downtime. For a rolling restart, use
-    M(oracle1.minio.server_restart) on the nodes.
+    C(playbooks/restart.yml).
   - Freezes and unfreezes the S3 API. While it is frozen, S3 requests hang and the admin API keeps
     working.
   - There is no stop action, because stopped servers cannot be started through the API.
@@ -44,8 +44,6 @@ attributes:
   diff_mode:
     support: none
     description: There is nothing to compare.
-seealso:
-  - module: oracle1.minio.server_restart
 extends_documentation_fragment: [oracle1.minio.connection]
 """
 

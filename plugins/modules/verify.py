@@ -9,8 +9,8 @@ module: verify
 short_description: Check that a MinIO cluster works
 version_added: 1.0.0
 description:
-  - Compares the nodes, drives and releases that the cluster reports, and the results of
-    M(oracle1.minio.endpoint_info) from every host, with the expected values.
+  - Compares the nodes, drives and releases that the cluster reports with the expected values.
+    C(playbooks/verify.yml) adds what it has seen on every host.
   - Writes an object of 6 MiB in two parts, reads it back, compares it and deletes it.
   - Lets the server test its replication targets, other sites, tiers and notification targets.
   - Warns of a drive or host that is much slower than its peers.
@@ -48,12 +48,12 @@ options:
     default: 14
   probes:
     description:
-      - Results of M(oracle1.minio.endpoint_info) by host name.
+      - Internal. What C(playbooks/verify.yml) has seen of the endpoints, by host name.
       - If empty, each host's health and certificate expiry are not checked.
     type: dict
     default: {}
   redundancy:
-    description: Results of M(oracle1.minio.redundancy_info) by node name. Not checked if empty.
+    description: Internal. The state of repairs, by node name. Not checked if empty.
     type: dict
     default: {}
     version_added: 1.2.0
@@ -69,7 +69,7 @@ options:
     version_added: 1.2.0
   monitors:
     description:
-      - Results of M(oracle1.minio.endpoint_info) with its option C(prometheus), by host name.
+      - Internal. What C(playbooks/verify.yml) has seen of Prometheus, by host name.
       - If empty, the scrape targets are not checked.
     type: dict
     default: {}

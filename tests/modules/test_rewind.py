@@ -338,12 +338,25 @@ def test_answers_of_an_awx_survey_stay_text(server: Server, tmp_path: Path, pref
             f"!unsafe 'minio_rewind_{key}': !unsafe '{text}'\n" for key, text in answers.items()
         )
     )
-    done = play(server, "rewind", "-e", f"@{file}")
+    done = play(server, "rewind", "-e", f"@{file}", "-e", "awx_job_id=7")
     assert done.returncode == 0, done.stdout + done.stderr
     restored = [
         key for key in keys if s3.get_object(Bucket=name, Key=key)["Body"].read() == b"good"
     ]
     assert restored == [key for key in keys if key.startswith(prefix)]
+
+
+@pytest.mark.parametrize("name", ["key", pytest.param("prefix", marks=pytest.mark.nightly)])
+def test_unset_shell_variable_does_not_rewind_the_bucket(server: Server, name: str) -> None:
+    bucket = Versioned(server)
+    bucket.put("report")
+    then = moment()
+    bucket.put("report", b"newer")
+    before = bucket.state()
+    given = f"minio_rewind_bucket={bucket.name} minio_rewind_time={then} minio_rewind_{name}="
+    done = play(server, "rewind", "-e", given)
+    assert done.returncode != 0 and f"minio_rewind_{name} is empty" in done.stdout
+    assert bucket.state() == before
 
 
 def test_wrong_year_is_refused_and_one_key_keeps_its_headers(

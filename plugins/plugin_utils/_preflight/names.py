@@ -69,7 +69,13 @@ def is_refused(name: str, extra: bool = False) -> bool:
 
 
 def nearest(name: str) -> str:
-    return max(sorted(known()), key=lambda ours: (_is_near(name, ours), _likeness(name, ours)))
+    def closeness(ours: str) -> tuple[bool, bool, bool, float]:
+        # The last words say what a value is: a secret_key does not belong into a secrets_dir.
+        same_end = _words(name)[-2:] == _words(ours)[-2:]
+        return _has_one_slip(name, ours), same_end, _is_near(name, ours), _likeness(name, ours)
+
+    variable, _dot, key = max(sorted(known()), key=closeness).partition(".")
+    return f"the key {key} of {variable}" if key else variable
 
 
 @functools.cache
@@ -85,7 +91,8 @@ def _subjects() -> set[str]:
 
 def _lacks_prefix(name: str) -> bool:
     """Whether the name is a playbook's argument without `minio_`, such as rewind_key."""
-    return "_" in name and PREFIX + name in specs()["minio_operations"]
+    arguments = specs()["minio_operations"]
+    return "_" in name and any(_has_one_slip(PREFIX + name, ours) for ours in arguments)
 
 
 @functools.cache
@@ -109,13 +116,17 @@ def _likeness(name: str, ours: str) -> float:
     return SequenceMatcher(None, given, meant).ratio()
 
 
-def _is_near(name: str, ours: str) -> bool:
-    """Whether the name has one slip, our words reordered, or our subject and most letters."""
+def _has_one_slip(name: str, ours: str) -> bool:
+    """Whether the name is ours but for one letter, or for the order of its words."""
     words, meant = _words(name), _words(ours)
-    if _is_slip("".join(words), "".join(meant)) or sorted(words) == sorted(meant):
-        return True
+    return _is_slip("".join(words), "".join(meant)) or sorted(words) == sorted(meant)
+
+
+def _is_near(name: str, ours: str) -> bool:
+    """Whether the name has one slip, or our subject and most letters."""
+    words, meant = _words(name), _words(ours)
     # Without the same subject, minio_s3_access_key would be near minio_api_access_key.
-    return (
+    return _has_one_slip(name, ours) or (
         len(words) > 2
         and (_is_slip(words[1], meant[1]) or meant[1].startswith(words[1]))
         and _likeness(name, ours) >= 0.8

@@ -95,7 +95,7 @@ def chosen(release: str, wanted: Sequence[str]) -> PatchSet:
     """
     shipped = sets(release)
     found: list[PatchSet] = []
-    for name in wanted:
+    for name in map(str, wanted):
         if name in shipped:
             # The current patches supersede their released forms.
             found.append(shipped["all" if "all" in wanted else name])

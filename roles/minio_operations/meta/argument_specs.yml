@@ -42,7 +42,6 @@ argument_specs:
       minio_rewind_prefix:
         description: Restore only keys that begin with this prefix.
         type: str
-        default: ""
       minio_rewind_time:
         description: The time to restore, with a time zone, such as V(2026-01-31T13:55+01:00).
         type: str
@@ -54,7 +53,6 @@ argument_specs:
       minio_rewind_key:
         description: Restore only this key.
         type: str
-        default: ""
       minio_rewind_allow_empty:
         description: Accept a time at which the bucket had no object.
         type: bool

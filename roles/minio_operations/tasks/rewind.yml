@@ -10,6 +10,17 @@
       -e minio_rewind_bucket=oracle1-backups -e minio_rewind_time=2026-01-31T13:55+01:00.
   run_once: true
 
+# In AWX, a question without an answer is empty, too.
+- name: rewind | Refuse an empty key or prefix
+  ansible.builtin.assert:
+    that: __minio_rewind_key != '' or __minio_rewind_prefix != ''
+    quiet: true
+    fail_msg: >-
+      minio_rewind_{{ 'key' if minio_rewind_key is defined else 'prefix' }} is empty, as after an unset shell variable.
+      Give it a value, or leave it out to restore the whole bucket.
+  run_once: true
+  when: (minio_rewind_key is defined or minio_rewind_prefix is defined) and awx_job_id is undefined
+
 - name: rewind | Restore the keys that differ
   oracle1.minio.bucket_rewind:
     bucket: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') }}"
@@ -26,8 +37,6 @@
   delegate_to: localhost
   run_once: true
   vars:
-    __minio_rewind_prefix: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_prefix') }}"
-    __minio_rewind_key: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_key') }}"
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 

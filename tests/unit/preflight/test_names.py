@@ -44,6 +44,8 @@ TYPO = "minio_rewind_kye (given with -e, or by AWX) is unknown; did you mean min
         ("minio_configure_manifets_ocr", "minio_configure_manifest"),
         ("minio_tsl_source", "minio_tls_source"),
         ("minio_dril", "minio_drill"),
+        ("minio_configure_secret_key", "minio_api_secret_key"),
+        ("minio_prometheus_heal_hours", "the key heal_hours of minio_prometheus_limits"),
     ],
 )
 def test_misspelt_variable_is_refused_with_the_nearest_name(name, meant):
@@ -91,8 +93,9 @@ def test_other_name_is_allowed_everywhere(name):
     assert names.problems([name], {"minio1": [name]}) == []
 
 
-def test_argument_without_its_prefix_is_refused_with_e():
-    (problem,) = names.problems(["rewind_key"], {})
+@pytest.mark.parametrize("name", ["rewind_key", "rewind_keys"])
+def test_argument_without_its_prefix_is_refused_with_e(name):
+    (problem,) = names.problems([name], {})
     assert problem.endswith("did you mean minio_rewind_key?")
 
 

@@ -1,10 +1,8 @@
 ---
 # Settings of rewind.yml, the point-in-time restore (docs/backup.md).
 
-# The versioned bucket to restore, and an optional prefix of its keys, or a single key.
+# The versioned bucket to restore. minio_rewind_prefix and minio_rewind_key have no default, so that an empty one can be refused.
 minio_rewind_bucket: ""
-minio_rewind_prefix: ""
-minio_rewind_key: ""
 # Date, time and time zone, such as 2026-01-31T13:55+01:00.
 minio_rewind_time: ""
 # Whether keys that did not exist at that time get a delete marker.
