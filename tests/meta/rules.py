@@ -287,7 +287,9 @@ def defaults_unlike_specs(defaults: dict[str, Any], options: dict[str, Any]) -> 
         if option.get("required"):
             found += [f"{name} is required and has a default"] if name in defaults else []
         elif name not in defaults:
-            found.append(f"{name} has neither a default nor required: true")
+            # A filter has none, so that an empty one differs from none at all.
+            is_filter = name in ("minio_rewind_key", "minio_rewind_prefix")
+            found += [] if is_filter else [f"{name} has neither a default nor required: true"]
         elif "{{" in str(defaults[name]) or "{%" in str(defaults[name]):
             said = str(option.get("default", "")).strip()
             if said != str(defaults[name]).strip() and (

@@ -16,7 +16,9 @@ from .specs import MANIFEST, known, specs
 
 PREFIX = "minio_"
 # Some of our names begin with these words, but so do those of applications: minio_secret_key.
-COMMON = {"admin", "http", "master", "no", "secret"}
+COMMON = {"http", "master", "no", "secret"}
+# With one of these words, a name under minio_admin_ is a login, and no list of networks.
+LOGIN = {"email", "key", "login", "name", "pass", "password", "secret", "token", "user", "username"}
 # Without this prefix, minio_care_accounts would pass as the user's own, and rotate nothing.
 RESERVED = {"care"}
 # These words are one letter away from api, lb and vpn, but are no typos: minio_app_endpoint.
@@ -64,7 +66,9 @@ def is_refused(name: str, extra: bool = False) -> bool:
     first, *words = _words(name) or [""]
     if name == PASSED_ON or not _is_slip(first[:5], "minio") or FOREIGN & {*words[:1]}:
         return False
+    is_login = words[:1] == ["admin"] and not LOGIN.isdisjoint(words)
     is_under_prefix = first == "minio" and len(words) > 1 and words[0] in _subjects()
+    is_under_prefix &= not is_login
     return is_under_prefix or any(_is_near(name, ours) for ours in _ours())
 
 

@@ -36,6 +36,7 @@ TYPO = "minio_rewind_kye (given with -e, or by AWX) is unknown; did you mean min
         ("minio-rewind-key", "minio_rewind_key"),
         ("minio_rewindkey", "minio_rewind_key"),
         ("minio_admin_nets", "minio_admin_networks"),
+        ("minio_admin_cidrs", "minio_admin_networks"),
         ("minio_networks_admin", "minio_admin_networks"),
         ("minio_lb_admin_networks", "minio_admin_networks"),
         ("minio_server_cluster_name", "minio_cluster_name"),
@@ -158,6 +159,14 @@ def test_role_on_its_own_refuses_a_typo_in_its_parameters(refusal, tmp_path, rol
     assert "minio_lb_prot is unknown; did you mean minio_lb_port?" in refusal(
         tmp_path / "play.json"
     )
+
+
+@pytest.mark.nightly
+def test_role_that_skips_the_first_host_refuses_a_typo(refusal, tmp_path):
+    call = {"role": "oracle1.minio.minio_lb", "when": "inventory_hostname == 'lb1'"}
+    play = {"hosts": "minio1,lb1", "gather_facts": False, "roles": [call]}
+    (tmp_path / "play.json").write_text(json.dumps([play]))
+    assert "minio_lb_prot (set for lb1)" in refusal(tmp_path / "play.json", lb1={"minio_lb_prot": 1})
 
 
 @pytest.mark.nightly
