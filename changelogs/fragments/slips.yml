@@ -7,7 +7,7 @@ breaking_changes:
   - >-
     An empty filter is rejected in lifecycle, replication and notification rules, ``batch_job``, ``bucket_rewind`` and ``heal``, and so is an
     empty ``user`` or ``secret_key`` of an account. Leave the option out. For the settings ``cors_allow_origin``, ``enable``, ``root_access`` and
-    ``stale_uploads_expiry``, write null in place of an empty string.
+    ``stale_uploads_expiry``, write null in place of an empty string. In ``secrets``, write an empty string in place of null.
   - >-
     A count with a point or a leading zero, and a size or age such as ``1.000GiB``, are rejected. Write digits only, and add ``| int`` to a
     Jinja division. An unquoted ``0042`` in a tag, prefix or setting now stays ``0042``; it was 34.

@@ -5,7 +5,8 @@ breaking_changes:
     ``notification``, ``replication`` and ``sites``. Every ``*_authoritative`` option, and ``authoritative`` of ``policy_attachment``, now defaults to
     ``true``. Up to 1.5.0, a policy or a lifecycle rule that you deleted from a list stayed in force. Before the first run, run
     ``configure.yml --check``, and your own playbooks with ``--check --diff``. The last lines name each entry that would go. Add it to the list, or set the
-    list's ``*_authoritative: false``. Set that also in each task that adds one entry, or that removes one with ``state: absent`` or a null tag.
+    list's ``*_authoritative: false``. Set that also in each task that adds one entry, or that removes one with ``state: absent`` or a null tag. A list
+    that only removes is refused if other entries would go, too.
   - >-
     An account's ``policies``, ``buckets`` and entry in ``policy_attachments`` make one list. An account that has only ``buckets`` loses its other
     policies, and one that has only ``policies`` loses the grants of an earlier ``buckets``.

@@ -102,6 +102,8 @@ class CallbackModule(Default):
 
     def _record(self, result: Any) -> None:
         task = result.task
+        if task.check_mode and not self._summary.check_mode:
+            return
         host = "the controller" if task.delegate_to == "localhost" else result.host.get_name()
         self._summary.add(host, task.get_name(), task.action, result.result, task.args)
 

@@ -51,7 +51,7 @@ options:
     type: dict
   secrets:
     description:
-      - Secret values by key. They are never logged or returned. A null value removes the key.
+      - Secret values by key. They are never logged or returned. An empty string removes the key.
     type: dict
   update_secret:
     description:

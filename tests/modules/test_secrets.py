@@ -229,6 +229,30 @@ def test_retired_derived_key_returns_only_if_it_is_written_out(
     assert server.signs(name, first)
 
 
+def test_raised_key_version_rotates_in_spite_of_on_create(run: Run, server: Server) -> None:
+    name = server.new("user")
+    manifest, raised = (
+        {"users": [{"name": name, "update_secret": "on_create"}]},
+        {f"user:{name}": 2},
+    )
+    derive(run, manifest, {})
+    assert derive(run, manifest, raised)["results"][0]["rotated"]
+    assert not server.signs(name, Secrets(MASTER, "oracle1").get(f"user:{name}"))
+    server.mc("admin", "user", "add", "s3", name, NEW)
+    assert derive(run, manifest, raised)["changed"] is False
+
+
+def test_misspelt_key_to_keep_stops_the_rotation(run: Run, server: Server) -> None:
+    name = server.new("user")
+    run("user", {"name": name, "user_secret_key": OLD, "policies": ["readonly"]})
+    key = make_key(server, name, OLD)
+    entry = {"name": name, "secret_key": NEW, "keep_access_keys": [f"{key}x"]}
+    for check in (True, False):
+        result = run("apply", {"manifest": {"users": [entry]}}, check=check)
+        assert f"has {key}x, which is none of its access keys" in result["msg"]
+    assert server.signs(key, OLD)
+
+
 def test_single_module_retires_the_keys_of_a_removed_user(run: Run, server: Server) -> None:
     name, key = server.new("user"), server.new("key")
     manifest = {"users": [{"name": name}], "service_accounts": [{"access_key": key, "user": name}]}

@@ -61,7 +61,7 @@ AUDIT: list[dict[str, Any]] = [
             "batch_size": 3,
             "queue_size": None,
         },
-        "secrets": {"auth_token": None},
+        "secrets": {"auth_token": ""},
     },
     {"state": "absent"},
 ]
@@ -247,7 +247,7 @@ def test_secret_server_setting_is_sent_if_it_is_missing_or_different(converge, r
     assert run("config", {**another, "update_secret": "on_create"})["changed"] is False
     result = converge("config", another)
     assert result["changed"] is True and "auth_token=another-token " in exported(client)
-    assert converge("config", {**desired, "secrets": {"auth_token": None}})["changed"] is True
+    assert converge("config", {**desired, "secrets": {"auth_token": ""}})["changed"] is True
     assert "another-token" not in exported(client)
 
 

@@ -105,3 +105,23 @@ def test_replication_list_keeps_the_rules_of_site_replication_and_of_a_rebuild(
     gone = [{"id": "oracle1-failback", "state": "absent"}]
     result = converge("bucket", {**bucket, "replication": gone})
     assert [rule["id"] for rule in result["bucket"]["replication"]] == ["site-repl-5fba84"]
+
+
+@pytest.mark.parametrize(
+    ("option", "removal"),
+    [("tags", {"old": None}), ("lifecycle", [{"id": "old", "state": "absent"}])],
+)
+def test_list_that_only_removes_takes_no_other_entry_with_it(
+    run: Run, converge: Run, server: Server, option: str, removal: Any
+) -> None:
+    name = server.new()
+    rules = [{"id": one, "prefix": one, "expire_days": 1} for one in ("old", "other")]
+    run("bucket", {"name": name, "tags": {"old": "a", "other": "b"}, "lifecycle": rules})
+    assert "so other would go, too" in run("bucket", {"name": name, option: removal})["msg"]
+    shared = {"name": name, option: removal, f"{option}_authoritative": False}
+    assert converge("bucket", shared)["removed_entries"] == {option: ["old"]}
+
+
+def test_tag_without_a_space_after_its_colon_is_refused(run: Run, server: Server) -> None:
+    result = run("bucket", {"name": server.new(), "tags": {"team:ocr": None, "env": "prod"}})
+    assert "the tag team:ocr has no value" in result["msg"]

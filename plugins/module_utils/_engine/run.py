@@ -22,7 +22,7 @@ from .lists import removed_entries
 from .model import Outcome, Wanted
 from .plan import plan, want
 from .resource import Resource
-from .validation import checked, understood
+from .validation import checked, run_together, understood
 from .write import blocked_removal, missing_reference, observe, settle, verify, write
 
 Read = Callable[[Mapping[str, Any]], "tuple[dict[str, Any], list[str]]"]
@@ -46,7 +46,7 @@ class Module(AnsibleModule):
         given = {name: CONNECTION[name] for name in CONNECTION if self.params.get(name) is not None}
         self.params, problems = checked(given, self.params)
         self.params, own = self._read(self.params)
-        if problems := problems + own:
+        if problems := problems + own + run_together(self.params):
             # Return empty module_args with the error: at this point Ansible has not yet registered
             # the no_log values, and would print secrets.
             self.fail_json(msg="; ".join(problems), invocation={"module_args": {}})

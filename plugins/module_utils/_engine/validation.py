@@ -104,6 +104,15 @@ def _cut(spec: Mapping[str, Any], written: Mapping[str, Any]) -> list[str]:
     ]
 
 
+def run_together(written: Mapping[Any, Any]) -> list[str]:
+    """Find a key and value that YAML took for one key. Ansible would print it, also a secret."""
+    return [
+        f"unknown key {str(key).partition(':')[0]}:...: put a space after the colon"
+        for key, value in written.items()
+        if value is None and ":" in str(key)
+    ]
+
+
 def _present(value: Any, option: Mapping[str, Any]) -> None:
     """Reject what an unset variable, a lost value or an empty file leaves."""
     if value is None:
@@ -211,17 +220,23 @@ def _dictionary(value: Any, options: Mapping[str, Any] | None, exact: bool) -> A
         value = _parsed(value)
     if not isinstance(value, Mapping):
         raise NotPossible("expected a dictionary: check the indentation")
-    found = dict(value)
-    if exact and options is None:
-        found = {
-            name: None if item is None else located(name, _word, item, True)
-            for name, item in value.items()
-        }
+    found = _secrets(value) if exact and options is None else value
     found, problems = checked(options or {}, found)
-    problems += _cut(options or {}, found)
+    problems += _cut(options, found) + run_together(found) if options else []
     if problems:
         raise NotPossible(problems[0])
     return found
+
+
+def _secrets(given: Mapping[str, Any]) -> dict[str, str]:
+    """Validate secrets by key. A key without a value can be a part of one, so it is not named."""
+    for number, item in enumerate(given.values(), start=1):
+        if item is None:
+            raise NotPossible(
+                f"key {number} has no value: put a space after its colon, and a secret with a "
+                'comma in quotes. To remove a secret, write ""'
+            )
+    return {name: located(name, _word, item, True) for name, item in given.items()}
 
 
 def _parsed(text: str) -> Any:

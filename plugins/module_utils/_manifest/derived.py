@@ -23,22 +23,30 @@ class Derived:
 
     names: the credential's name, such as user:ocr, of each secret that the manifest does not give.
     implied: those of them whose entry leaves update_secret to the action plugin.
+    raised: those of them that have a key version above 1, and update_secret: on_create.
     superseded: the secrets that the inventory has replaced, such as earlier key versions.
     """
 
     names: Mapping[str, str] = field(default_factory=dict)
     implied: Collection[str] = ()
+    raised: Collection[str] = ()
     superseded: Collection[str] = ()
     _retired: set[str] = field(default_factory=set, init=False)
     _refused: dict[str, str] = field(default_factory=dict, init=False)
 
     def read(self, source: Source, outcomes: Sequence[Outcome]) -> None:
-        """Before the plan: have each retired secret compared, so that its return is noticed."""
+        """Before the plan: choose the secrets that are compared in spite of on_create.
+
+        These are the retired ones, and those of accounts that still have an earlier key version.
+        """
         if self.names or self.superseded:
             self._retired = retired.read(source)
         suspects = self._retired.intersection(self.implied)
-        for outcome in outcomes:
-            if suspects and _fingerprint(outcome) in suspects:
+        accounts = (exports.accounts(source) if self.raised else None) or {}
+        for outcome in outcomes if suspects or accounts else ():
+            mark, there = _fingerprint(outcome), accounts.get(outcome.wanted.name)
+            is_behind = there and exports.fingerprint(there["secretKey"]) in self.superseded
+            if mark in suspects or (mark in self.raised and is_behind):
                 options = {**outcome.wanted.options, "update_secret": "when_different"}
                 outcome.wanted = replace(outcome.wanted, options=options)
 
@@ -49,9 +57,13 @@ class Derived:
             if mark in self._retired and mark in self.names:
                 self._refused[self.names[mark]] = outcome.wanted.name
                 outcome.plan = Plan(outcome.plan.before, outcome.plan.before)
+                keep = (
+                    ". update_secret: on_create keeps its present key" if outcome.observed else ""
+                )
                 outcome.error = NotPossible(
-                    "its derived secret key was replaced or removed earlier, and would work again: "
-                    f"raise {self.names[mark]} in minio_secret_generations, or set secret_key",
+                    "its derived secret key is retired, because the account had a higher key "
+                    f"version or a secret_key, or was removed: raise {self.names[mark]} in "
+                    f"minio_secret_generations for a new key, or set secret_key{keep}",
                     subject=outcome.wanted.subject,
                 )
 

@@ -46,6 +46,8 @@ def rotating(
     listed = {one.wanted.name for one in outcomes if one.wanted.resource is SERVICE_ACCOUNT}
     users = [one for one in replaced if one.wanted.resource is USER]
     rotation = _Rotation(client, users, {*listed, client.access_key, SITE_REPLICATOR}, keep)
+    for user in users:
+        rotation.check_kept(user)
     if not check_mode:
         # Before the writes, because the next run could not see what an interrupted one has left.
         retired.add(client, rotation.fingerprints(replaced, removed))
@@ -96,10 +98,23 @@ class _Rotation:
         secrets = [self._accounts[name]["secretKey"] for name in names if name in self._accounts]
         return set(map(retired.if_derived, secrets)) - {""}
 
+    def check_kept(self, outcome: Outcome) -> None:
+        """Raise NotPossible if a key that goes may be the one that keep_access_keys means."""
+        kept = outcome.wanted.options.get("keep_access_keys")
+        unknown = sorted(set(kept).difference(self._of(outcome.wanted.name))) if kept else []
+        if unknown and (going := self._unlisted(outcome)):
+            raise NotPossible(
+                f"keep_access_keys has {', '.join(unknown)}, which is none of its access keys, and "
+                f"its new secret key would remove {', '.join(sorted(going))}: correct the list",
+                subject=outcome.wanted.subject,
+            )
+
+    def _of(self, user: str) -> list[str]:
+        return _keys(self._client, user) if self._accounts is None else self._owned.get(user, [])
+
     def _unlisted(self, outcome: Outcome) -> list[str]:
-        user = outcome.wanted.name
-        keys = _keys(self._client, user) if self._accounts is None else self._owned.get(user, [])
         kept = {*self._needed, *(outcome.wanted.options.get("keep_access_keys") or ())}
+        keys = self._of(outcome.wanted.name)
         return [key for key in keys if key not in self._keep and key not in kept]
 
     def revoke_tokens(self, user: str) -> Problem | None:

@@ -50,7 +50,7 @@ def with_secrets(
 
 def described(manifest: Mapping[str, Any], secrets: Secrets) -> dict[str, Any]:
     """Return the option `derived` of the apply module. See its class Derived."""
-    names, implied, superseded = {}, [], set()
+    names, implied, raised, superseded = {}, [], [], set()
     for name, entry in (one for key in ACCOUNTS for one in _named(manifest, key)):
         now = secrets.generation(name)
         for generation in {1, *range(max(1, now - NEAR), now + 1)}:
@@ -58,9 +58,11 @@ def described(manifest: Mapping[str, Any], secrets: Secrets) -> dict[str, Any]:
             if generation == now and _derives(entry):
                 names[fingerprint(secret)] = name
                 implied += [] if entry.get("update_secret") else [fingerprint(secret)]
+                if now > 1 and entry.get("update_secret") == "on_create":
+                    raised.append(fingerprint(secret))
             elif secret != entry.get("secret_key") or entry.get("state") == "absent":
                 superseded.add(fingerprint(secret))
-    return {"names": names, "implied": implied, "superseded": sorted(superseded)}
+    return {"names": names, "implied": implied, "raised": raised, "superseded": sorted(superseded)}
 
 
 def usable_generation(secrets: Secrets, name: str, current: str, retired: Collection[str]) -> int:

@@ -96,7 +96,10 @@ class Secrets:
         self.former = former
 
     def generation(self, name: str) -> int:
-        return int(self.generations.get(name, 1))
+        written = self.generations.get(name, 1)
+        if not str(written).isdecimal():
+            raise ValueError(f"{GENERATIONS}: {name} is {written}; give a whole number, such as 2")
+        return int(written)
 
     def get(self, name: str, length: int = LENGTH, generation: int | None = None) -> str:
         generation = self.generation(name) if generation is None else generation

@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 import pytest
+import yaml
 from ansible.errors import AnsibleError
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
 from ansible_collections.oracle1.minio.plugins.module_utils._engine import canonical, documents
-from ansible_collections.oracle1.minio.plugins.modules import apply, batch_job
+from ansible_collections.oracle1.minio.plugins.modules import apply, batch_job, bucket, config, user
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.as_written import as_written
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.manifest_file import parse
 from tests.unit.engine.in_memory import execute
@@ -59,3 +60,19 @@ def test_json_with_too_many_values_is_rejected(monkeypatch):
 def test_unsafe_covers_a_whole_list_and_keeps_a_number_as_text():
     text = "a: !unsafe [{b: '{{c'}]\nd: !unsafe 42\ne: 0042"
     assert parse(text, "f.yml") == {"a": [{"b": "{{c"}], "d": "42", "e": "0042"}
+
+
+@pytest.mark.parametrize(
+    ("module", "written"),
+    [
+        (user, "{name: abc, user_secret_key:TOPSECRET}"),
+        (config, "{name: api, secrets: {auth_token:TOPSECRET}}"),
+        (config, "{name: api, secrets: {auth_token: the,TOPSECRET}}"),
+        (apply, "{manifest: {config: [{name: api, secrets: {auth_token:TOPSECRET}}]}}"),
+        (bucket, "{name: abc, replication: [{id: a, target: {secret_key:TOPSECRET}}]}"),
+        (batch_job, "{replicate: {source: {credentials: {secretKey:TOPSECRET}}}}"),
+    ],
+)
+def test_secret_that_yaml_takes_for_a_key_is_not_shown(module, written):
+    result = execute(module.main, yaml.safe_load(written), check=True)
+    assert "a space after" in result["msg"] and "TOPSECRET" not in str(result)

@@ -44,8 +44,8 @@ MEANT = [
     ),
     (
         "config",
-        {"secrets": {"password": SECRET, "token": None}},
-        {"secrets": {"password": SECRET, "token": None}},
+        {"secrets": {"password": SECRET, "token": ""}},
+        {"secrets": {"password": SECRET, "token": ""}},
     ),
     ("tiers", {"account_key": SECRET}, {"account_key": SECRET}),
 ]

@@ -166,7 +166,9 @@ def test_role_that_skips_the_first_host_refuses_a_typo(refusal, tmp_path):
     call = {"role": "oracle1.minio.minio_lb", "when": "inventory_hostname == 'lb1'"}
     play = {"hosts": "minio1,lb1", "gather_facts": False, "roles": [call]}
     (tmp_path / "play.json").write_text(json.dumps([play]))
-    assert "minio_lb_prot (set for lb1)" in refusal(tmp_path / "play.json", lb1={"minio_lb_prot": 1})
+    assert "minio_lb_prot (set for lb1)" in refusal(
+        tmp_path / "play.json", lb1={"minio_lb_prot": 1}
+    )
 
 
 @pytest.mark.nightly

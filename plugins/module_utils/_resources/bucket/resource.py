@@ -15,7 +15,7 @@ from ..._api import limits
 from ..._api.client import Client, as_json
 from ..._api.errors import NotPossible, Rejected
 from ..._engine import canonical
-from ..._engine.lists import AUTHORITATIVE, is_whole
+from ..._engine.lists import AUTHORITATIVE, is_whole, removed_entries
 from ..._engine.model import Field, Observed, Plan, Wanted, filled
 from ..._engine.resource import Resource
 from ..._engine.source import Source
@@ -268,6 +268,8 @@ class Bucket(Resource):
     ) -> str | None:
         if not wanted.present:
             return _refuse_removal(wanted, observed)
+        if reason := _refuse_unclear_removal(wanted, observed, after):
+            return reason
         ignored = _named_principals(after, observed)
         if ignored:
             return (
@@ -413,13 +415,40 @@ def _denies_for_users(document: Mapping[str, Any]) -> list[dict[str, Any]]:
     ]
 
 
+def _refuse_unclear_removal(
+    wanted: Wanted, observed: Observed | None, after: Mapping[str, Any]
+) -> str | None:
+    """Refuse a whole list that only names what goes: its author means that the rest stays."""
+    going = removed_entries(Plan(dict(observed.values), dict(after))) if observed else {}
+    for name in ("tags", "lifecycle", "notification", "replication"):
+        given, option = wanted.values.get(name), f"{name}_authoritative"
+        if given is None or not is_whole(wanted.options, option):
+            continue
+        if name == "tags":
+            gone = [key for key, value in given.items() if value is None]
+            stays = len(gone) < len(given)
+            if joined := [key for key in gone if ":" in key]:
+                return f"the tag {joined[0]} has no value: put a space after the colon"
+        else:
+            gone, stays = given.removed, bool(given.rules)
+        others = [entry for entry in going.get(name, ()) if entry not in gone]
+        if gone and others and not stays:
+            return (
+                f"{name} is the whole list, so {', '.join(others)} would go, too: set "
+                f"{option}: false to remove only {', '.join(gone)}, or give an empty list"
+            )
+    return None
+
+
 def _refuse_removal(wanted: Wanted, observed: Observed | None) -> str | None:
     if observed is None or observed.facts["empty"]:
         return None
     if not wanted.options.get("force"):
-        switch = "prune_force" if wanted.options.get("pruned") else "force"
+        switch = "force: true"
+        if wanted.options.get("pruned"):
+            switch = "an entry with state: absent and force: true, or the module's prune_force,"
         return (
-            f"the bucket contains objects or object versions; {switch}: true deletes them "
+            f"the bucket contains objects or object versions; {switch} deletes them "
             "permanently, together with the bucket"
         )
     if observed.facts["locked"]:

@@ -54,6 +54,11 @@ def _settings(values: Mapping[str, Any]) -> dict[str, str | None]:
     return result
 
 
+def _secrets(given: Mapping[str, Any] | None) -> dict[str, str | None]:
+    """Normalize the secrets option. An empty secret becomes None, which resets its key."""
+    return {key: value or None for key, value in texts(given or {}).items()}
+
+
 class Config(Resource):
     """The settings of one MinIO configuration subsystem, such as `api`.
 
@@ -131,7 +136,7 @@ class Config(Resource):
                 "this configuration is set in the server's environment: remove "
                 f"{', '.join(variables)} there and restart the server"
             )
-        settings, secrets = after.get("settings") or {}, texts(wanted.secret or {})
+        settings, secrets = after.get("settings") or {}, _secrets(wanted.secret)
         if observed is None and not settings:
             return "settings is required"
         misplaced = sorted(SECRET & set(settings))
@@ -154,7 +159,7 @@ class Config(Resource):
     def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
         """Whether any secret must be added, changed or removed on the server."""
         there = observed.facts["values"]
-        for key, value in texts(wanted.secret).items():
+        for key, value in _secrets(wanted.secret).items():
             # _facts() has compared the hidden secrets.
             if there[key] != (value or "") and (value is None or there[key] != HIDDEN):
                 return True
@@ -274,7 +279,7 @@ def _facts(source: Source, wanted: Wanted, help_: Help) -> tuple[bool, dict[str,
         for key, value in values.items()
         if value == _REDACTED or not help_.same(key, value, help_.default(key))
     ]
-    given = texts(wanted.secret) if wanted.compares_secret else {}
+    given = _secrets(wanted.secret) if wanted.compares_secret else {}
     hidden = {
         key: text for key, text in given.items() if text is not None and values[key] == HIDDEN
     }
@@ -297,7 +302,7 @@ def _mentioned(wanted: Wanted, known: Sequence[str]) -> set[str]:
         return set()
     if wanted.all_fields:
         return set(known) - SECRET
-    mentioned = {*wanted.values.get("settings", ()), *texts(wanted.secret or {})}
+    mentioned = {*wanted.values.get("settings", ()), *_secrets(wanted.secret)}
     unknown = sorted(mentioned - set(known))
     if unknown:
         subsystem = wanted.name.partition(":")[0]
@@ -453,7 +458,7 @@ def _changes(
         if observed is None or value != before.get(key):
             reset = wanted.values["settings"].get(key, value) is None
             changes[key] = None if reset else value
-    return {**changes, **texts(secret or {})}
+    return {**changes, **_secrets(secret)}
 
 
 def _set(client: Client, wanted: Wanted, values: Values, attempt: str) -> None:
