@@ -119,7 +119,7 @@ def test_failed_manifest_entry_does_not_stop_the_other_entries(run, server):
     manifest = small(server)
     good = manifest["buckets"][0]["name"]
     manifest["buckets"] += [
-        {"name": "no", "quota": "1GiB"},
+        {"name": "refused", "versioning": "suspended", "object_lock": True},
         {"name": good.replace("one", "three"), "tags": {"x": "y"}},
     ]
     manifest["users"].append(
@@ -132,9 +132,9 @@ def test_failed_manifest_entry_does_not_stop_the_other_entries(run, server):
     failed = {
         entry["name"]: entry["error"] for entry in result["results"] if entry["action"] == "failed"
     }
-    assert set(failed) == {"no", manifest["users"][1]["name"]}
+    assert set(failed) == {"refused", manifest["users"][1]["name"]}
     assert (
-        "InvalidBucketName" in failed["no"]
+        "lock" in failed["refused"]
         and "policy nowhere does not exist" in failed[manifest["users"][1]["name"]]
     )
     assert all(error in result["msg"] for error in failed.values())

@@ -193,7 +193,9 @@ def test_listing_of_an_unpatched_server_continues_after_a_deleted_key(
 
 @pytest.mark.nightly
 def test_proxied_object_counts_as_missing(run: Run, server: Server, second: Server) -> None:
-    name = replicated(run, server, second)["name"]
+    name = on_both(server, second)
+    rule = {"id": "copy", "target": account(second, bucket=name, proxy=True)}
+    assert run("bucket", {"name": name, "replication": [rule]})["changed"]
     second.boto3().put_object(Bucket=name, Key="far", Body=b"far")
     assert server.boto3().get_object(Bucket=name, Key="far")["Body"].read() == b"far"
     given = {"buckets": [name], "target": account(second), "include": ["content"]}

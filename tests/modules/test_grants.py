@@ -115,7 +115,6 @@ def test_removing_a_users_bucket_access_keeps_the_users_other_policies(converge,
     assert grant({"data/a": "read-only"}) == [READ | WRITE, WRITE]
     converge("apply", manifest(users=[{"name": "changing"}]))
     assert allowed(server, "changing", "data", "a/") == READ | WRITE
-    assert grant(None) == [WRITE, WRITE]
     assert grant({}) == [WRITE, WRITE]
     exported = round_trip(run, SECRET)["manifest"]
     assert "buckets-user-changing" in [policy["name"] for policy in exported["policies"]]

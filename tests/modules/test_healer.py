@@ -68,7 +68,7 @@ class Healers:
             settings = self.settings(node, **more)
             path.write_text(json.dumps(settings))
             self.processes[node] = subprocess.Popen(
-                [sys.executable, "-S", "-m", "module_utils._node.healer", path],
+                [sys.executable, "-m", "module_utils._node.healer", path],
                 cwd=self.nodes.directory,
                 env={},
             )

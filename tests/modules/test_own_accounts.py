@@ -61,6 +61,6 @@ def test_linked_sites_keep_each_others_accounts(tmp_path_factory):
 def test_account_of_an_earlier_release_goes_only_if_it_is_this_clusters(tmp_path, server, run):
     operator = Operator(tmp_path, server)
     for secret_key, stays in ((FOREIGN, True), (secret("user:prometheus"), False)):
-        run("user", {"name": "prometheus", "secret_key": secret_key})
+        run("user", {"name": "prometheus", "user_secret_key": secret_key})
         role(operator, "minio_cluster", "retire_account", __minio_retired={"user": "prometheus"})
         assert server.signs("prometheus", secret_key) is stays

@@ -362,14 +362,11 @@ def test_replication_rule_that_the_task_does_not_list_is_kept_in_a_shared_list(
         result["diff"]["after"]["replication"][0]["target"]
         == result["diff"]["before"]["replication"][0]["target"]
     )
-    result = converge(
-        "bucket",
-        located(
-            {"name": name, "replication": [{**RULE, "priority": 4, "target": to("one", sync=True)}]}
-        ),
-    )
+    shared = {"name": name, "replication_authoritative": False}
+    synced = [{**RULE, "priority": 4, "target": to("one", sync=True)}]
+    result = converge("bucket", located({**shared, "replication": synced}))
     assert [rule["target"]["sync"] for rule in result["bucket"]["replication"]] == [True, True]
-    moved = {"name": name, "replication": [{**RULE, "priority": 4, "target": to("two")}]}
+    moved = {**shared, "replication": [{**RULE, "priority": 4, "target": to("two")}]}
     for check in (True, False):
         result = run("bucket", located(moved), check=check)
         assert result["failed"] and "one target per endpoint" in result["msg"]
