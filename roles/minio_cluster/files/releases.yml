@@ -32,7 +32,7 @@ catalogue:
         github.com/rabbitmq/amqp091-go: v1.14.0
         go.etcd.io/etcd/client/pkg/v3: v3.5.33
         go.mongodb.org/mongo-driver: v1.17.7
-        go.opentelemetry.io/otel/sdk: v1.45.0
+        go.opentelemetry.io/otel/sdk: v1.48.0
         golang.org/x/crypto: v0.62.0
         golang.org/x/net: v0.65.0
         golang.org/x/text: v0.45.0
