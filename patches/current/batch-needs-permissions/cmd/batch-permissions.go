@@ -21,7 +21,7 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 			for _, action := range actions {
 				allowed = allowed && globalIAMSys.IsAllowed(policy.Args{
 					AccountName: cred.AccessKey, Groups: cred.Groups, Claims: cred.Claims, IsOwner: cred.AccessKey == globalActiveCred.AccessKey,
-					Action: action, BucketName: bucket, ObjectName: prefix + "*", ConditionValues: getConditionValues(r, "", cred),
+					Action: action, BucketName: bucket, ObjectName: prefix + "*", Below: true, ConditionValues: getConditionValues(r, "", cred),
 				})
 			}
 		}
