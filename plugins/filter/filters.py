@@ -56,6 +56,7 @@ FILTERS = {
     "lb_up_to": "plugin_utils._network.lb_layout.up_to",
     "lb_vrrp": "plugin_utils._network.lb_layout.vrrp",
     "literal": "plugin_utils._adoption.inventory.literal",
+    "lockouts": "module_utils._common.denies.lockouts",
     "manifest": "plugin_utils._manifest.parts.merged",
     "manifest_accounts": "plugin_utils._manifest.parts.accounts",
     "manifest_problems": "plugin_utils._manifest.parts.problems",

@@ -84,8 +84,9 @@ options:
     description:
       - Bucket policy document. An empty dictionary removes the policy. Mutually exclusive with
         O(access).
-      - The bucket policy applies to anonymous requests. Use M(oracle1.minio.policy) for the
-        permissions of users. A Deny binds no user either, so the module warns about it.
+      - An Allow grants anonymous access. Use M(oracle1.minio.policy) for the permissions of users.
+      - A Deny binds everybody, also root. The module warns if the server's build applies it to
+        anonymous requests only.
     type: dict
   lifecycle:
     description:

@@ -97,6 +97,8 @@ rotate_ca minio_tls:
   - [minio_prometheus_listen_address, "[2001:db8::11]", get_certificate.host, "2001:db8::11", dropped]
 
 deploy minio_server:
+  - [minio_enforce_bucket_deny, true, failure, not No server was replaced, ignored_deny]
+  - [minio_lb_trusted_proxies, [198.51.100.0/24], /etc/minio/trusted-proxies, 192.0.2.11/32 192.0.2.12/31 198.51.100.0/24]
   - [minio_cluster_name, paris, &environment /etc/default/minio, MINIO_ROOT_USER=paris-root]
   - [minio_master_secret, Zt8cWb1LtY6nHd3FgJ8aUe5ikV4v0m7sQp2X, *environment, MINIO_ROOT_PASSWORD=KPP9MNOWxWKGw5gB1Txe5JTh5Zp52NVhPG5PBEs5]
   - [minio_server_root_user, operator, *environment, MINIO_ROOT_USER=operator]

@@ -49,6 +49,8 @@ usual:
 
 # Situations. Each is merged into the usual one.
 limit: {vars: {ansible_play_hosts: [minio1], ansible_play_hosts_all: [minio1]}}
+ignored_deny:
+  results: {bucket_policy_info: {error: "", policies: {data: {Statement: [{Effect: Deny, Principal: "*", Action: s3:*, Resource: "arn:aws:s3:::data/*"}]}}}}
 vip: {vars: {minio_lb_address: 192.0.2.10}}
 dropped: {vars: {minio_tls_rotation_until: dropped}}
 drained_on_balancer: {vars: {groups: {minio_lb: [minio2]}}, hosts: {minio2: {vars: {minio_lb_drained: [minio3]}}}}

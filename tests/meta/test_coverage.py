@@ -29,6 +29,7 @@ OF_HOSTS = {
     "member_info",
     "controller_info",
     "pool_content_info",
+    "bucket_policy_info",
     "endpoint_info",
     "redundancy_info",
     "release",

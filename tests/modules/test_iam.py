@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import json
-import re
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
@@ -195,25 +193,6 @@ def test_guard_of_1_4_0_is_narrowed_once(run, server):
         stored = {"Statement": [*given["policy"]["Statement"], OLD_GUARD, wide]}
         run("policy", given | {"policy": stored, "guard": False})
         assert [run("policy", given)["changed"] for _run in range(2)] == [True, False]
-
-
-@pytest.mark.nightly
-def test_deny_in_a_bucket_policy_warns_with_the_iam_policy_that_binds_users(run, server):
-    bucket, policy, user = server.new(), server.new("policy"), server.new("user")
-    statement = {
-        "Principal": "*",
-        "Action": "s3:DeleteObject",
-        "Resource": f"arn:aws:s3:::{bucket}/*",
-    }
-    deny, allow = ({"Effect": effect, **statement} for effect in ("Deny", "Allow"))
-    assert not run("bucket", {"name": bucket, "access": "public"}).get("warnings")
-    assert run("bucket", {"name": bucket, "policy": {"Statement": [allow, deny]}})["warnings"]
-    said = str(run("bucket", {"name": bucket, "policy": {"Statement": [deny]}})["warnings"])
-    assert "binds only anonymous requests" in said
-    run("policy", {"name": policy, "policy": json.loads(re.search(r'{"Version.*}]}', said)[0])})
-    run("user", {"name": user, "user_secret_key": SECRET, "policies": ["readwrite", policy]})
-    with pytest.raises(ClientError, match="AccessDenied"):
-        server.boto3(user, SECRET).delete_object(Bucket=bucket, Key="key")
 
 
 @pytest.mark.nightly

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import datetime
 import json
+import zipfile
 
 import pytest
 import yaml
@@ -71,8 +72,11 @@ def test_bucket_policy_with_a_user_as_principal_is_rejected_because_minio_ignore
     policy = {"Statement": [statement(Resource=f"arn:aws:s3:::{name}/*", Principal=principal)]}
     for check in (True, False):
         refused = run("bucket", {"name": name, "policy": policy}, check=check)
-        assert "only to anonymous requests: write an IAM policy" in refused["msg"]
-    s3.put_bucket_policy(Bucket=name, Policy=json.dumps({"Version": "2012-10-17", **policy}))
+        assert "supports only *: write an IAM policy" in refused["msg"]
+    # Only an import still stores such a policy.
+    with zipfile.ZipFile(archive := server.directory / f"{name}.zip", "w") as packed:
+        packed.writestr(f"{name}/policy.json", json.dumps({"Version": "2012-10-17", **policy}))
+    server.text("admin", "cluster", "bucket", "import", f"s3/{name}", str(archive))
     with pytest.raises(ClientError, match="Access Denied"):
         server.boto3(f"{name}-alice", SECRET).get_object(Bucket=name, Key="a")
     # The module must accept this policy if the bucket already has it. Otherwise applying an

@@ -33,7 +33,7 @@ from .errors import (
     WriteInCheckMode,
     rejected,
 )
-from .signature import expected_region, sign, target
+from .signature import ADMINISTRATION, expected_region, sign, target
 from .transport import pools
 
 try:
@@ -390,7 +390,7 @@ class Client:
         if "Authorization" in headers:
             return {"Host": endpoint.host, **headers}
         who = self.connection
-        return sign(
+        return ADMINISTRATION | sign(
             method,
             endpoint.host,
             sent,

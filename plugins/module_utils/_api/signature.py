@@ -20,6 +20,9 @@ from typing import Any
 from urllib.parse import quote
 
 NOTHING = hashlib.sha256(b"").hexdigest()
+# Lets an administrator manage a bucket's settings despite a Deny in its policy. It is not signed,
+# because the load balancer removes it for clients outside minio_admin_networks.
+ADMINISTRATION = {"x-oracle1-administration": "true"}
 # Matches the error that AWS, or MinIO with MINIO_SITE_REGION, returns when a request is signed for
 # the wrong region. The quotes may be XML-escaped.
 ELSEWHERE = re.compile(

@@ -138,7 +138,7 @@ class Resource:
         """
         return f"{self.kind} {name}"
 
-    def warnings(self, wanted: Wanted) -> Sequence[str]:
+    def warnings(self, client: Client, wanted: Wanted) -> Sequence[str]:
         """Name the values that the server accepts, but that do less than they seem to."""
         return ()
 

@@ -101,12 +101,9 @@ def expired(desired: Iterable[Wanted]) -> list[str]:
 
 
 def warn_of_values(module: AnsibleModule, desired: Sequence[Wanted]) -> None:
-    """Warn about expired entries, misleading values, and numbers that YAML may have changed."""
+    """Warn about expired entries, and numbers that YAML may have changed."""
     for warning in expired(desired):
         module.warn(warning)
-    for wanted in desired:
-        for warning in wanted.resource.warnings(wanted) if wanted.present else ():
-            module.warn(f"{wanted.subject}: {warning}")
     found = [f"{wanted.subject}: {place}" for wanted in desired for place in digits(wanted.values)]
     if found:
         more = f" and {len(found) - 5} more" if len(found) > 5 else ""
@@ -115,6 +112,13 @@ def warn_of_values(module: AnsibleModule, desired: Sequence[Wanted]) -> None:
             f"{'; '.join(found[:5])}{more}. Put them in quotes, because YAML can change the "
             "digits: it reads 0042 as the octal number 34."
         )
+
+
+def warn_of_server(module: AnsibleModule, client: Client, desired: Sequence[Wanted]) -> None:
+    """Warn about values that do less on this server than they seem to."""
+    for wanted in desired:
+        for warning in wanted.resource.warnings(client, wanted) if wanted.present else ():
+            module.warn(f"{wanted.subject}: {warning}")
 
 
 def _remove(client: Client, wanted: Wanted) -> None:
@@ -147,6 +151,7 @@ def run(
         client = connect(module)
         wanted = want(resource, params)
         warn_of_values(module, [wanted])
+        warn_of_server(module, client, [wanted])
         observed = observe(client, wanted)
         planned = plan(wanted, observed)
         obstacle = missing_reference(client, wanted, planned, set())

@@ -25,7 +25,7 @@ from .._engine.lists import removed_entries
 from .._engine.model import Outcome, Plan, Wanted
 from .._engine.plan import plan
 from .._engine.progress import Progress
-from .._engine.run import Module, connect, start, warn_of_values
+from .._engine.run import Module, connect, start, warn_of_server, warn_of_values
 from .._engine.source import Source
 from .._engine.validation import checked
 from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
@@ -353,6 +353,7 @@ def run() -> None:
         if client is None or unreachable:
             outcomes = assume_empty(desired)
         else:
+            warn_of_server(module, client, desired)
             outcomes, source = reconcile(
                 client,
                 desired,

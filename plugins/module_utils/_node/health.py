@@ -19,7 +19,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from .._api.errors import Problem, rejected
-from .._api.signature import expected_region, sign, target
+from .._api.signature import ADMINISTRATION, expected_region, sign, target
 from . import inspection
 
 # HTTP timeout in seconds. It is longer than MinIO's own 10 s deadline for the cluster health check
@@ -199,7 +199,7 @@ class Node:
         """Send one S3 request for a bucket. An empty bucket name addresses the service root."""
         sent = target(f"/{bucket}", query)
         signed = sign(method, self.netloc, sent, *account, time.gmtime(), body, region=self._region)
-        answer = self.send(method, sent, signed, body)
+        answer = self.send(method, sent, signed | ADMINISTRATION, body)
         wanted = expected_region(answer.status, answer.headers, answer.body)
         if wanted in ("", self._region):
             return answer

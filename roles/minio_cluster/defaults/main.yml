@@ -141,6 +141,9 @@ minio_release_client: RELEASE.2025-03-13T08-02-18Z
 # it shipped), or the path of your own patch file or directory. [] builds the unpatched source (docs/other_builds.md).
 minio_release_corrections: [all]
 
+# Set for the update from a server that ignores a Deny in a bucket policy, to confirm that these statements shall bind everybody (docs/update.md).
+minio_enforce_bucket_deny: false
+
 # Your own additions to the catalogue of installable MinIO releases (files/releases.yml). An entry replaces a built-in one with
 # the same component and release name.
 minio_release_extra: []

@@ -78,6 +78,7 @@ catalogue:
       - ORACLE1-2026-008
       - ORACLE1-2026-009
       - ORACLE1-2026-010
+      - ORACLE1-2026-030
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
@@ -146,6 +147,7 @@ catalogue:
       - ORACLE1-2026-008
       - ORACLE1-2026-009
       - ORACLE1-2026-010
+      - ORACLE1-2026-030
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
@@ -428,7 +430,7 @@ advisories:
     severity: unrated
     title: The client's address can be forged
     fixed_in: [silo 2026-08-04]
-    covered_by: [the load balancer, which tells the real one]
+    covered_by: ["the load balancer, unless clients can reach the nodes"]
   - id: SN-2026-019
     aliases: []
     severity: unrated
@@ -541,6 +543,12 @@ advisories:
     aliases: []
     severity: medium
     title: An account disabled while a linked site is down still works there
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2026-030
+    aliases: []
+    severity: high
+    title: A Deny in a bucket policy binds no account
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470

@@ -297,6 +297,13 @@ argument_specs:
         type: list
         elements: str
         default: [all]
+      minio_enforce_bucket_deny:
+        description:
+          - Whether to replace a server that ignores a Deny in a bucket policy although such a statement will then bind users.
+          - It only lets the update continue. The default build always enforces a Deny.
+        type: bool
+        default: false
+        version_added: 2.0.0
       minio_release_extra:
         description: Additional entries for the release catalogue. An entry replaces a built-in one with the same component and release name.
         type: list

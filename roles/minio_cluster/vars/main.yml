@@ -127,6 +127,17 @@ __minio_address_inputs:
 # Addresses that may use the admin API. The cluster's own hosts are included, because they scrape metrics and run mc.
 __minio_admin_addresses: >-
   {{ (minio_admin_networks + ['127.0.0.1', '::1'] + ([minio_lb_address] if minio_lb_address else []) + __minio_addresses.values() | flatten) | unique }}
+# Whom the nodes believe about a client's address. The default build reads the file each second, so a change needs no restart.
+__minio_trusted_proxies: >-
+  {{ ((__minio_servers + __minio_balancers) | map('extract', __minio_addresses) | flatten
+  + ([minio_lb_address] if minio_lb_address and __minio_balancers else [])
+  + (__minio_servers + __minio_balancers) | map('extract', hostvars) | map(attribute='minio_lb_trusted_proxies', default=[]) | flatten
+  + minio_lb_trusted_proxies | default([])) | oracle1.minio.by_family }}
+__minio_trusted_proxy_files:
+  - {path: /etc/minio, state: directory}
+  - path: /etc/minio/trusted-proxies
+    content: "{{ (['# ' ~ __minio_managed] + __minio_trusted_proxies.values() | flatten + ['']) | join('\n') }}"
+    mode: "0644"
 # systemd hardening that all our units share. Each unit adds its own capabilities, address families and writable paths.
 __minio_sandbox: |-
   ProtectSystem=strict
@@ -170,3 +181,11 @@ __minio_release_builds: >-
   {{ __minio_release_entries | oracle1.minio.release_builds(minio_release, minio_release_corrections, minio_release_source | default('auto'),
   minio_release_files | default({})) }}
 __minio_release: "{{ __minio_release_builds.release }}"
+# Whether to look for Deny statements in bucket policies that the running server ignores, and that this build will enforce.
+__minio_checks_denies: >-
+  {{ not minio_enforce_bucket_deny | bool and '.oracle1.' in __minio_release and 'ORACLE1-2026-030' not in
+  (__minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release) | last).advisories | default([]) }}
+__minio_lockout_advice: >-
+  The running server applies a Deny in a bucket policy only to anonymous requests. The new one applies it to everybody, also to root.
+  Change the statements below in the manifest and on the running cluster (docs/update.md, "A Deny in a bucket policy"),
+  or run again with -e minio_enforce_bucket_deny=true to have them enforced.

@@ -45,6 +45,7 @@ argument_specs:
           - CIDRs of trusted reverse proxies in front of the load balancers. The client IP for rate limits, rules and logs is taken from their
             C(X-Forwarded-For) header.
           - The proxies must set this header or append to it. The header is ignored from all other sources.
+          - The nodes believe these proxies, too, so also name those that connect to a node directly.
         type: list
         elements: str
         default: []

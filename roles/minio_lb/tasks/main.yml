@@ -6,6 +6,21 @@
   ansible.builtin.include_tasks: selinux.yml
   when: __minio_lb_selinux
 
+# The role minio_server does this, too, but not for nodes outside --limit, with --tags lb, or while a node is down.
+- name: Name the load balancers to the nodes as trusted proxies
+  oracle1.minio.host:
+    owner: root
+    group: root
+    files: "{{ __minio_trusted_proxy_files }}"
+  delegate_to: "{{ __minio_lb_node }}"
+  loop: "{{ __minio_servers | reject('in', __minio_down) | list }}"
+  loop_control:
+    loop_var: __minio_lb_node
+    label: "{{ __minio_lb_node }}"
+  ignore_unreachable: true
+  run_once: true # noqa: run-once[task] one list for all load balancers
+  when: hostvars[__minio_lb_node].__minio_server_kept.paths is not defined
+
 - name: Configure nginx, and keepalived if there is a VIP
   ansible.builtin.import_tasks: configure.yml
 

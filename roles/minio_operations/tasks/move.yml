@@ -125,6 +125,14 @@
         - "'manifest' not in __minio_move_skipped"
         - inventory_hostname == (ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_serving')).0.inventory_hostname | default('')
 
+    - name: move | Check the bucket policies before clients are paused
+      ansible.builtin.include_tasks: move/check_denies.yml
+      when:
+        - minio_move_switch | bool
+        - __minio_checks_denies
+        - inventory_hostname == ansible_play_hosts | first
+        - ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_serving') | list | length > 0
+
     - name: move | Cut over to the new cluster
       when: minio_move_switch | bool
       block:

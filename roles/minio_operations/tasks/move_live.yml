@@ -21,6 +21,13 @@
     - __minio_is_server
     - not ansible_check_mode
 
+- name: move_live | Check the bucket policies
+  ansible.builtin.include_tasks: move/check_denies.yml
+  when:
+    - inventory_hostname == __minio_balancers[0]
+    - __minio_checks_denies
+    - not minio_move_unlink | bool
+
 - name: move_live | Open a port for the old cluster
   ansible.builtin.include_tasks: move/open_port.yml
   when:

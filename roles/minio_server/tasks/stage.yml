@@ -1,6 +1,10 @@
 ---
 # All nodes must run an identical MinIO binary, but two builds of one release can differ. So a node that lacks the release gets a copy from another node. The
 # controller builds or downloads the release only if no node has it.
+- name: stage | Check the bucket policies
+  ansible.builtin.include_tasks: denies.yml
+  when: __minio_checks_denies
+
 - name: stage | Read the checksums of the binaries on all nodes
   # Exit status 1: the binary is missing, or does not match its stored checksum.
   ansible.builtin.command:

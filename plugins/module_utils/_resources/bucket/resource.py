@@ -13,7 +13,8 @@ from typing import Any
 
 from ..._api import limits
 from ..._api.client import Client, as_json
-from ..._api.errors import NotPossible, Rejected
+from ..._api.errors import NotPossible, Problem, Rejected
+from ..._common import denies
 from ..._engine import canonical
 from ..._engine.lists import AUTHORITATIVE, is_whole, removed_entries
 from ..._engine.model import Field, Observed, Plan, Wanted, filled
@@ -238,14 +239,16 @@ class Bucket(Resource):
             values["access"] = access_of(values["policy"], name)
         return Observed(values, facts)
 
-    def warnings(self, wanted: Wanted) -> list[str]:
-        denies = _denies_for_users(wanted.values.get("policy") or {})
-        if not denies:
+    def warnings(self, client: Client, wanted: Wanted) -> list[str]:
+        found = denies.binding(wanted.values.get("policy") or {})
+        if not found or not _ignores_deny(client, wanted.name):
             return []
-        document = json.dumps({"Version": "2012-10-17", "Statement": denies})
+        statements = [{key: one[key] for key in one if key != "Principal"} for one in found]
+        document = json.dumps({"Version": "2012-10-17", "Statement": statements})
         return [
-            "a Deny in a bucket policy binds only anonymous requests. To bind users, attach this "
-            f"IAM policy to them or to their groups (oracle1.minio.policy): {document}"
+            "on this server, a Deny in a bucket policy binds only anonymous requests. To bind "
+            "users, update to the default build, or attach this IAM policy to them or to their "
+            f"groups (oracle1.minio.policy): {document}"
         ]
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
@@ -274,8 +277,8 @@ class Bucket(Resource):
         if ignored:
             return (
                 f"the bucket policy has the principal {', '.join(ignored)}, but the server "
-                "applies bucket policies only to anonymous requests: write an IAM policy "
-                "instead, and attach it to the user"
+                "supports only *: write an IAM policy instead, and attach it to the user. A Deny "
+                "can name users in a condition on aws:username"
             )
         facts = observed.facts if observed else {}
         locked = bool(after.get("object_lock") or facts.get("locked"))
@@ -393,10 +396,7 @@ def _removal_facts(source: Source, name: str) -> dict[str, Any]:
 
 
 def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> list[str]:
-    """List the principals other than * in a new or changed bucket policy.
-
-    MinIO ignores them, because it applies bucket policies only to anonymous requests.
-    """
+    """List the principals other than * in a new or changed bucket policy."""
     document = after.get("policy") or {}
     if observed is not None and document == observed.values.get("policy"):
         return []
@@ -404,15 +404,15 @@ def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> li
     return sorted({name for name in named if name.strip("*")})
 
 
-def _denies_for_users(document: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return a bucket policy's Deny statements as IAM statements."""
-    return [
-        {key: value for key, value in one.items() if key != "Principal"}
-        for one in document.get("Statement", ())
-        if one["Effect"] == "Deny"
-        # The Deny that `access` adds.
-        if not all("/.." in name for name in one.get("Resource") or [""])
-    ]
+def _ignores_deny(client: Client, bucket: str) -> bool:
+    """Whether the server is known to apply a Deny to anonymous requests only."""
+    try:
+        headers = client.s3("GET", bucket, {"policy": ""}, attempt="read the policy").headers
+    except Rejected as error:
+        headers = error.headers
+    except Problem:
+        return False
+    return denies.ENFORCED not in headers
 
 
 def _refuse_unclear_removal(

@@ -160,6 +160,7 @@ __minio_server_files:
   - {path: "{{ __minio_server_binary }}", state: link, target: "{{ __minio_server_release_binary }}"}
   - "{{ __minio_server_config_files if __minio_server_uses_config else [] }}"
   - "{{ __minio_server_key_files if __minio_server_has_key else [] }}"
+  - "{{ __minio_trusted_proxy_files }}"
   - "{{ __minio_server_graph_files if __minio_monitors else [{'path': __minio_server_graph_file, 'state': 'absent'}] }}"
   - path: "{{ __minio_server_environment_file }}"
     secret: "{{ lookup('ansible.builtin.template', 'environment.j2') }}"
