@@ -41,7 +41,7 @@ modules:
   - roles/minio_grafana/files/*
   - roles/minio_operations/tasks/{heal,heal_unpatched,resync,rewind}.yml
   - plugins/module_utils/_facts/{acme,drive_speed}.py
-  - roles/minio_operations/{defaults/main/healing,defaults/main/rewind,vars/main/healing}.yml
+  - roles/minio_operations/{defaults,vars}/main/{healing,rewind}.yml
   - playbooks/{configure,credentials,heal,report,resync,rewind,status}.yml
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
