@@ -34,8 +34,11 @@ func (z *erasureServerPools) listPage(ctx context.Context, o *listPathOptions, v
 		if entries.len() > 0 {
 			last = entries.o[entries.len()-1].name
 		}
-		objects := entries.following(&asked, marker, versionMarker)
+		objects, unplaced := entries.following(&asked, marker, versionMarker)
 		entries.truncate(0)
+		if unplaced != nil {
+			return nil, "", unplaced
+		}
 		if !first || asked.walksCommonPrefixes() {
 			// As a marker, it could pass keys or a common prefix that the caller cuts from this page.
 			skipped = ""
@@ -49,16 +52,14 @@ func (z *erasureServerPools) listPage(ctx context.Context, o *listPathOptions, v
 }
 
 // following converts the entries, without what the page that ended at the markers has shown.
-func (m *metaCacheEntriesSorted) following(o *listPathOptions, marker, versionMarker string) (objects []ObjectInfo) {
+func (m *metaCacheEntriesSorted) following(o *listPathOptions, marker, versionMarker string) (objects []ObjectInfo, err error) {
 	if versionMarker != "" {
 		// The marker's key may be gone, and the next key can have the same ID: "null".
-		var marked metaCacheEntriesSorted
-		for _, entry := range m.o {
-			if entry.name == marker {
-				marked.o = append(marked.o, entry)
+		if at := slices.IndexFunc(m.o, func(entry metaCacheEntry) bool { return entry.name == marker && entry.isObject() }); at >= 0 {
+			if objects, err = parseVersionPlace(o.Marker, versionMarker).versionsAfter(o, m.o[at]); err != nil {
+				return nil, err
 			}
 		}
-		objects = marked.fileInfoVersions(o.Bucket, o.Prefix, o.Separator, versionMarker)
 	}
 	m.forwardPast(marker)
 	if o.Versioned {
@@ -68,7 +69,7 @@ func (m *metaCacheEntriesSorted) following(o *listPathOptions, marker, versionMa
 	}
 	return slices.DeleteFunc(objects, func(object ObjectInfo) bool {
 		return object.IsDir && object.ModTime.IsZero() && object.Name <= marker
-	})
+	}), nil
 }
 
 // walksCommonPrefixes says whether each key of a common prefix is an entry. With a slash, only the folder is.

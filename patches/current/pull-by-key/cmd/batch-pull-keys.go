@@ -36,6 +36,8 @@ func (r *BatchJobReplicateV1) pullKey(ctx context.Context, api ObjectLayer, sour
 		key = pathJoin(r.Target.Prefix, key)
 	}
 	stored, blocked := storedVersions(ctx, api, r.Target.Bucket, key)
+	// Below a prefix, "/a" and "b/../a" would become "a".
+	blocked = cmp.Or(checkPutObjectArgs(ctx, r.Target.Bucket, listed[0].Name), blocked)
 	if r.APIVersion == pullMissingAPIVersion && len(stored) == 0 && !slices.ContainsFunc(listed, func(v ObjectInfo) bool { return !v.DeleteMarker }) {
 		return // These delete markers would hide nothing.
 	}

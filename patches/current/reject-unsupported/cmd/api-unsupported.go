@@ -41,12 +41,18 @@ var unsupportedHeaders = []string{
 	"X-Amz-Rename-Source",
 }
 
-// unsupportedElements ask for a protection in a body that is a few hundred bytes long.
-var unsupportedElements = map[string]*regexp.Regexp{
-	"PutBucketVersioning":       regexp.MustCompile(`(?i)\b(MfaDelete)>\s*Enabled`),
-	"PutBucketEncryption":       regexp.MustCompile(`(?s)\b(BlockedEncryptionTypes)>.*SSE-C`),
-	"PutBucketObjectLockConfig": regexp.MustCompile(`\b(DefaultEventHold)>`),
-	"PutObjectRetention":        regexp.MustCompile(`\b(EventHold)(?:>\s*ON|Duration>)`),
+// unsupportedElements has, for each handler, the features of a body that its parser would drop.
+var unsupportedElements = map[string]map[string]*regexp.Regexp{
+	"PutBucketVersioning":        {"MfaDelete": regexp.MustCompile(`(?i)\bMfaDelete>\s*Enabled`)},
+	"PutBucketEncryption":        {"BlockedEncryptionTypes": regexp.MustCompile(`(?s)\bBlockedEncryptionTypes>.*SSE-C`)},
+	"PutBucketObjectLockConfig":  {"DefaultEventHold": regexp.MustCompile(`\bDefaultEventHold>`)},
+	"PutObjectRetention":         {"EventHold": regexp.MustCompile(`\bEventHold(?:>\s*ON|Duration>)`)},
+	"PutBucketReplicationConfig": {"ReplicaKmsKeyID": regexp.MustCompile(`<ReplicaKmsKeyID>\s*[^<\s]`)},
+	"PutBucketLifecycle": {
+		"A second transition in a rule": regexp.MustCompile(`</Transition>\s*<Transition>|</NoncurrentVersionTransition>\s*<NoncurrentVersionTransition>`),
+		"NewerNoncurrentVersions in a transition": regexp.MustCompile(
+			`<NoncurrentVersionTransition>(?:\s*<\w+>[^<]*</\w+>)*\s*<NewerNoncurrentVersions>\s*[1-9]`),
+	},
 }
 
 // unsupportedFeature names what the handler would ignore.
@@ -67,15 +73,17 @@ func unsupportedFeature(handlerName string, r *http.Request) string {
 			return name
 		}
 	}
-	if element := unsupportedElements[handlerName]; element != nil {
-		body := bufio.NewReaderSize(r.Body, 16<<10)
+	if elements := unsupportedElements[handlerName]; elements != nil {
+		body := bufio.NewReaderSize(r.Body, int(min(max(r.ContentLength, 16<<10), 1<<20)))
 		start, _ := body.Peek(body.Size())
 		r.Body = struct {
 			io.Reader
 			io.Closer
 		}{body, r.Body}
-		if found := element.FindSubmatch(start); found != nil {
-			return string(found[1])
+		for feature, element := range elements {
+			if element.Match(start) {
+				return feature
+			}
 		}
 	}
 	return ""
