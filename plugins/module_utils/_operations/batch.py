@@ -19,6 +19,7 @@ from .._engine.action import Step, until
 from .._engine.canonical import located, moment, nanoseconds, size
 from .._engine.references import demand
 from .._engine.validation import FILLED, UNSPLIT
+from .batch_filters import check_filters
 
 TYPES = ("replicate", "expire", "keyrotate")
 
@@ -151,6 +152,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
 def _start(client: Client, params: Mapping[str, Any]) -> Step:
     kind = next(name for name in TYPES if params[name] is not None)
     definition = located(kind, _encoded, kind, params[kind])
+    check_filters(client, kind, definition)
     if kind == "replicate":
         local = definition["target" if definition["source"].get("endpoint") else "source"]["bucket"]
     else:

@@ -1087,6 +1087,21 @@ integrity_faults:
     title: A replica serves objects that were deleted before the replication rule
     fixed_in: []
     covered_by: []
+  - id: DATA-120
+    severity: high
+    title: A listing repeats versions after a delete, or ends after a page of one key
+    fixed_in: []
+    covered_by: []
+  - id: DATA-121
+    severity: medium
+    title: An upload of /a replaces the object a
+    fixed_in: []
+    covered_by: []
+  - id: DATA-122
+    severity: high
+    title: Batch jobs copy, rotate or delete other objects than their filter names
+    fixed_in: []
+    covered_by: []
 
 # The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is
 # recognized. Open in such a build is what its release has, less `closes`, plus `causes`. So a newly found vulnerability counts as open.

@@ -88,8 +88,7 @@ def test_random_listings_of_two_pools_follow_the_rules_of_s3_with_a_node_down(no
         api, start = draw.choice([("v1", "marker"), ("list-type", "start-after")])
         delimiter, prefix = draw.choice(["", "/", "-"]), draw.choice(["", "", "a", "b-", "b/"])
         after = draw.choice(["", draw.choice([name for name in names if name.startswith(prefix)])])
-        # With max-keys=1, a prefix that is a key lists only that object.
-        size = draw.randint(1 + (prefix in written), 4)
+        size = draw.randint(1, 4)
         query = {"delimiter": delimiter, "prefix": prefix} | ({start: after} if after else {})
         listing = walk(nodes, bucket, api, size, **query)
         assert listing == expected(delimiter, written[5:], prefix, after), (api, size, query)
