@@ -30,6 +30,10 @@ var scriptFixes = map[string]*strings.Replacer{
 		// It saves the date as UTC, so it must show that date.
 		`n=t.getFullYear(),s=(e=t.getMonth()+1)`, `n=t.getUTCFullYear(),s=(e=t.getUTCMonth()+1)`,
 		`o=t.getDate();isNaN(o)`, `o=t.getUTCDate();isNaN(o)`,
+		// In Rewind, an object's panel has the version that the list shows, or offers nothing.
+		`let xe=[];F&&F.name`, `const rewound=(0,o.d4)((({objectBrowser:e})=>e.rewind.rewindEnabled?(e.records.find((e=>e.name===t))||{version_id:"absent"}).version_id||"null":""));let xe=[];F&&F.name`,
+		`let e=D.find((e=>e.is_latest))||de;`, `let e=D.find((e=>rewound?e.version_id===rewound:e.is_latest))||{...de,name:t,is_delete_marker:!0};`,
+		`V(e)}}),[g,p,D])`, `V(e)}}),[g,p,D,rewound])`,
 	),
 	// The blank form of a bucket's retention does not mean COMPLIANCE for one day.
 	"static/js/7515.3c5e861f.chunk.js": strings.NewReplacer(
