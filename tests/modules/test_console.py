@@ -240,6 +240,42 @@ def test_zip_follows_rewind_and_shows_its_failure(
     assert unzipped() == dict.fromkeys(("a", "old/c", "old/new"), b"ruined")
 
 
+def test_panel_shares_and_previews_the_version_of_rewind(browser: Browser, site: Site) -> None:
+    def put(body: bytes) -> str:
+        return s3.put_object(Bucket=bucket, Key="a.png", Body=body, ContentType="image/png")[
+            "VersionId"
+        ]
+
+    def shared() -> bytes:
+        browser.click("Share")
+        link = browser.wait(
+            "[...document.querySelectorAll('body *')].map(one => one.textContent).filter(text => /^http.*X-Amz-Signature=/.test(text)).pop()"
+        )
+        browser.click("#close")
+        return urllib3.request("GET", link).data
+
+    s3, bucket = site.s3.boto3(), site.nodes.bucket(versioned=True)[1:]
+    old = put(b"good")
+    log_in(browser, site, *ROOT_USER)
+    browser.open(f"{site.console}/browser/{bucket}")
+    browser.shows("a.png")
+    time.sleep(2)
+    browser.click("#rewind-objects-list")  # The dialog offers this moment.
+    browser.wait("!!document.querySelector('#rewind-apply-button')")
+    time.sleep(2)
+    put(b"ruined")
+    browser.click("#rewind-apply-button")
+    browser.shows("Object Date")
+    browser.click("a.png")
+    browser.shows("Object Info")
+    assert shared() == b"good"
+    browser.click("Preview")
+    assert browser.wait("document.querySelector('img[src*=preview]').src").endswith(old)
+    browser.open(f"{site.console}/browser/{bucket}/a.png")
+    browser.shows("Object Info")
+    assert shared() == b"ruined"
+
+
 def test_retention_dialog_starts_with_the_mode_of_the_object(browser: Browser, site: Site) -> None:
     bucket, end = site.nodes.bucket(locked=True)[1:], datetime(2099, 1, 1, tzinfo=timezone.utc)
     default = {

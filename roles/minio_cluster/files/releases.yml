@@ -1102,6 +1102,11 @@ integrity_faults:
     title: Batch jobs copy, rotate or delete other objects than their filter names
     fixed_in: []
     covered_by: []
+  - id: DATA-150
+    severity: medium
+    title: In the console's Rewind, Share and Preview give today's version
+    fixed_in: []
+    covered_by: []
 
 # The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is
 # recognized. Open in such a build is what its release has, less `closes`, plus `causes`. So a newly found vulnerability counts as open.

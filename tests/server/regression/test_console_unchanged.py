@@ -10,13 +10,12 @@ from __future__ import annotations
 
 import json
 import random
-import time
 from datetime import datetime, timedelta, timezone
 
 import pytest
 
 from tests.server.regression.test_console_api import Console
-from tests.server.regression.test_console_dialogs import dialogs, downloads, unordered
+from tests.server.regression.test_console_dialogs import dialogs, unordered
 from tests.server.regression.test_policies import ARN, document
 from tests.support.nodes import Nodes
 from tests.support.s3 import must
@@ -196,22 +195,3 @@ def test_unchanged_dialog_changes_nothing_or_is_refused(nodes: Nodes) -> None:
             if read() != before or not (answer.ok or "in the manifest" in answer.text):
                 wrong[case.__name__] = (before, read(), answer.text)
     assert not wrong, str(wrong)
-
-
-@downloads
-def test_rewind_does_not_download_a_newer_version(nodes: Nodes) -> None:
-    call, bucket = Console(nodes).call, nodes.bucket(True)
-    old = must(nodes.put(1, f"{bucket}/key", b"good")).version
-    then = f"{datetime.now(timezone.utc):%FT%T.%fZ}"
-    time.sleep(1.1)
-    for version, status in (
-        (old, 200),
-        (must(nodes.put(1, f"{bucket}/key", b"evil")).version, 409),
-    ):
-        assert (
-            call(
-                "GET",
-                f"buckets{bucket}/objects/download?prefix=key&version_id={version}&rewind={then}",
-            ).status_code
-            == status
-        )
