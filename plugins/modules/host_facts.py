@@ -343,7 +343,7 @@ facts:
       type: str
     encryption:
       description:
-        - The KMS or key that encrypts this node's data. All fields are empty if encryption is off.
+        - The KMS or key that encrypts this node's data. The texts are empty if encryption is off.
       type: dict
       contains:
         service:
@@ -352,6 +352,9 @@ facts:
         digest:
           description: Fingerprint of the static key.
           type: str
+        plain:
+          description: Whether MinIO is installed, and configured without a key.
+          type: bool
         file:
           description:
             - Path of the static key, if it is stored in a file instead of the server's environment.

@@ -35,7 +35,8 @@ usual:
     controller_info: {controller: {python: python3, library_error: "", endpoints: [], neighbours: [], own: []}}
     find: {files: []}
     host: {paths: [], stale: []}
-    host_facts: {facts: {client: "", certificates: {ca: "", extra: "", certificate: "", key_is_newer: false, authorities: [], files: []}}}
+    host_facts: {facts: {client: "", encryption: {plain: false},
+                         certificates: {ca: "", extra: "", certificate: "", key_is_newer: false, authorities: [], files: []}}}
     host_refresh: {deferred: false}
     manifest_info: {manifest: {buckets: [], service_accounts: [{access_key: old, user: ocr}]}}
     member_info: {member: {record: {}, written: 0, nodes: [], installed: false, parts: [], backup: {host: "", timer: false, metrics: false, unreported: false}}}
@@ -58,6 +59,7 @@ firewalld: {results: {host_facts: {facts: {firewalld: true}}}}
 vpn: {vars: {minio_vpn: true}}
 proxy: {vars: {minio_http_proxy: "http://proxy:3128"}}
 encrypted: {vars: {minio_server_encryption: all}}
+plain: {results: {host_facts: {facts: {encryption: {plain: true}}}}}
 unpatched: {vars: {minio_release_corrections: []}}
 no_parity: {vars: {minio_server_parity: 0}}
 two_drives: {vars: {minio_server_drives: [{path: /mnt/minio/drive1}, {path: /mnt/minio/drive2}]}}

@@ -42,3 +42,14 @@ def test_move_needs_the_patches_and_its_stop_does_not(playbook: str, stop: str, 
 def test_move_starts_on_the_default_build(playbook: str) -> None:
     row = Row(playbook, "minio_operations", "", None, "failure", "", "two_pools")
     assert list(observe(row, {})) == []
+
+
+@pytest.mark.parametrize("role", ["minio_preflight", "minio_server"])
+@pytest.mark.parametrize(
+    ("situation", "choice", "asked"),
+    [("", "", False), ("plain", "", True), ("plain", "none", False), ("plain", "buckets", False)],
+)
+def test_installed_cluster_gets_no_key_by_default(role, situation, choice, asked):
+    row = Row("deploy", role, "", None, "failure", "", situation)
+    said = "".join(observe(row, {"minio_server_encryption": choice} if choice else {}))
+    assert ("#switch-it-on-in-an-existing-cluster" in said) == asked

@@ -6,14 +6,16 @@
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 
 import pytest
 
 from tests.support.collection.deployment import role_variables
-from tests.support.collection.modules import execute
+from tests.support.collection.modules import execute, runner
 from tests.support.collection.playbooks import MASTER, play
 from tests.support.server import Server, running
+from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly
 
@@ -97,3 +99,38 @@ def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path
         write(server, "wanted")
         write(server, "others")
     assert (readable(tmp_path, "wanted"), readable(tmp_path, "others")) == (False, True)
+
+
+def test_manifest_rebuilds_a_cluster_whose_key_is_lost(tmp_path):
+    """The steps of "The key is lost" in docs/encryption.md."""
+    own, secret = tmp_path / "own", "a-secret-of-this-test"
+    for folder in (own, tmp_path / "other"):
+        folder.mkdir()
+    with running(tmp_path / "other") as other:
+        bucket = {"name": "kept", "versioning": "enabled"}
+        assert not runner(other)("apply", {"manifest": {"buckets": [bucket]}}).get("failed")
+        target = {
+            "endpoint": other.url,
+            "bucket": "kept",
+            "access_key": other.access_key,
+            "secret_key": other.secret_key,
+        }
+        manifest = {
+            "buckets": [{**bucket, "replication": [{"id": "copy", "target": target}]}],
+            "users": [{"name": "app", "secret_key": secret, "policies": ["readwrite"]}],
+        }
+        for keys, letter in ((["before"], "A"), (["before", "later"], "B")):
+            with running(own, MINIO_KMS_SECRET_KEY=f"minio:{letter * 42}A=") as server:
+                applied = runner(server)("apply", {"manifest": manifest})
+                assert not applied.get("failed"), applied
+                app = server.boto3("app", secret)
+                app.put_object(Bucket="kept", Key=keys[-1], Body=TEXT)
+                for key in keys:
+                    assert app.get_object(Bucket="kept", Key=key)["Body"].read() == TEXT
+                assert eventually(
+                    lambda keys=keys: (
+                        other.boto3().list_objects_v2(Bucket="kept")["KeyCount"] == len(keys)
+                    )
+                )
+            for settings in own.glob("drive*/.minio.sys/config"):
+                shutil.rmtree(settings)

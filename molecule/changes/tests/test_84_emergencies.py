@@ -66,8 +66,12 @@ def test_host_with_a_lossy_link_is_named_taken_out_with_its_vip_and_brought_back
 def test_new_master_secret_takes_the_cluster_over_with_its_objects(typed, s3):
     s3.put_object(Bucket="oracle1-cache", Key="before-the-loss", Body=b"kept")
     check, *steps = commands("The vault is lost")
-    new = ("-e", json.dumps({"minio_master_secret": "the-master-secret-of-the-new-vault-3kQ9x7Lw"}))
-    assert "emergencies.md#the-vault-is-lost" in typed(check, *new, fails=True).text
+    vault = {"minio_master_secret": "the-master-secret-of-the-new-vault-3kQ9x7Lw"}
+    said = typed(check, "-e", json.dumps(vault), fails=True).text
+    assert "emergencies.md#the-vault-is-lost" in said
+    file, node = re.findall(r"The old key is in (\S+) on ([\w-]+)", said)[0]
+    vault["minio_server_encryption_key"] = ssh(node, "cat", file).stdout.strip()
+    new = ("-e", json.dumps(vault))
     # The second round returns to the scenario's own secret.
     for secret in (new, ()):
         forget_retired(MACHINES.mc)

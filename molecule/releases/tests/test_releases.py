@@ -41,6 +41,8 @@ ASKED: dict[str, list[dict[str, object]]] = {
         {"minio_grafana_port": 3000, "minio_firewall": "record"},
     ],
 }
+# Every old cluster must choose. This value keeps the update rolling; a later test switches.
+CHOICE: dict[str, object] = {"minio_server_encryption": "none"}
 SECRETS = {
     "minio_master_secret": "a-master-secret-that-only-protects-hosts-of-tests-3Lp8wZ4k",
     "minio_server_root_user": "the-root-of-tests",
@@ -98,7 +100,7 @@ class Cluster:
         for old, new in RENAMED.get(self.version, {}).items():
             main.write_text(main.read_text().replace(f"\n{old}:", f"\n{new}:"))
         answers: dict[str, object] = {}
-        for asked in ASKED.get(self.version, []):
+        for asked in [*ASKED.get(self.version, []), CHOICE]:
             told = self.play("preflight")
             assert told.status != 0 and all(name in told.text for name in asked), told.text[-4000:]
             answers |= asked
@@ -268,6 +270,24 @@ def test_backup_made_by_the_earlier_collection_release_is_still_readable(cluster
 
 def test_second_run_after_the_collection_upgrade_changes_nothing(cluster):
     assert cluster.green("site").changed() == []
+
+
+def test_updated_cluster_encrypts_its_accounts_once_it_chooses_to(cluster):
+    def plain() -> bool:
+        accounts = "/mnt/minio/drive1/.minio.sys/config/iam"
+        return any(
+            ssh(node, "grep", "-rq", "secretKey", accounts).returncode == 0 for node in NODES
+        )
+
+    assert plain()
+    answers = cluster.inventory / "group_vars" / "all" / "update.yml"
+    answers.write_text(answers.read_text().replace("encryption: none", "encryption: buckets"))
+    cluster.green("site")
+    wait_until("the accounts are encrypted", lambda: not plain())
+    assert "readonly" in cluster.mc("admin", "user", "info", "oracle1", "by-hand")
+    # With the key in place, the inventory need not say so.
+    answers.write_text(answers.read_text().replace("minio_server_encryption: buckets", ""))
+    cluster.green("preflight")
 
 
 def power_off(host: str) -> None:

@@ -36,7 +36,7 @@ def digest(key: str) -> str:
     return hashlib.sha256(key.strip().encode()).hexdigest()[:16]
 
 
-def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[str, str]:
+def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[str, Any]:
     """Return where a MinIO server with this environment gets its encryption key from.
 
     `service` is a KMS or a static key. For a static key, `digest` is its fingerprint, and `file` is
@@ -44,10 +44,13 @@ def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[st
 
     All three are empty if encryption is off. `read` returns a file's text, or "" if the file is
     missing. MinIO treats a missing key file as no key.
+
+    `plain` says whether a server is installed, and configured without a key.
     """
     service = next(iter(services(environment)), "")
+    plain = bool(environment) and not service
     file = "" if environment.get(STATIC) else environment.get(STATIC_FILE, "")
     key = read(file) if file else environment.get(STATIC, "")
     if file and not key:
         service = file = ""
-    return {"service": service, "digest": digest(key) if key else "", "file": file}
+    return {"service": service, "digest": digest(key) if key else "", "file": file, "plain": plain}

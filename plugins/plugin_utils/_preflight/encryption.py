@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check that a cluster with encryption at rest keeps its key.
+"""Check that a cluster keeps its key, and that an existing cluster gets none by default.
 
 Once MinIO has a key, it also encrypts its IAM data and settings, even if no object is encrypted.
 The key can therefore never be removed.
@@ -17,30 +17,45 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryp
 
 from .model import Check, Cluster, Findings
 from .settings import VARIABLE
+from .specs import defaults
 
 CHOICE, KEY = "minio_server_encryption", "minio_server_encryption_key"
 MOVED = "minio_preflight_key_moved"
 
 
 def wanted(values: Mapping[str, Any]) -> dict[str, str]:
-    """Return which KMS a node's variables configure, and a digest of the key if it is static."""
+    """Return which KMS a node's variables configure, and a digest of the key if it is static.
+
+    `choice` is the value of minio_server_encryption, if only that variable asks for the key.
+    """
     settings = values.get(VARIABLE)
     settings = settings if isinstance(settings, Mapping) else {}
     service = next(iter(encryption.services(settings)), "")
     key = settings.get(encryption.STATIC) or ""
+    choice = ""
     if not service and values.get(CHOICE, "none") != "none":
-        service, key = "a static key", values.get(KEY) or ""
-    return {"service": service, "digest": encryption.digest(str(key)) if key else ""}
+        service, key, choice = "a static key", values.get(KEY) or "", values[CHOICE]
+    digest = encryption.digest(str(key)) if key else ""
+    return {"service": service, "digest": digest, "choice": choice}
 
 
 def check_key(cluster: Cluster, found: Findings) -> None:
-    problems, warnings = compare(
-        {name: facts["encryption"] for name, facts in cluster.nodes.items()},
-        cluster.options["encryption"],
-        cluster.options["key_moved"],
-    )
+    nodes = {name: facts["encryption"] for name, facts in cluster.nodes.items()}
+    new, given = cluster.options["encryption"], cluster.options["inventory_variables"]
+    by_default = new["choice"] == defaults()[CHOICE] and CHOICE not in (given or ())
+    plain = [name for name, node in nodes.items() if node["plain"]]
+    if by_default and plain:
+        found.problems.append(
+            f"{join(plain)}: accounts and settings are not encrypted, so each drive holds all "
+            f"secret keys. Choose in group_vars/all: `{CHOICE}: buckets` encrypts them, but no "
+            "object; all nodes restart together once, it cannot be undone, and you then rotate "
+            f"the secrets. `{CHOICE}: none` changes nothing "
+            "(docs/encryption.md#switch-it-on-in-an-existing-cluster)"
+        )
+        return
+    problems, warnings = compare(nodes, new, cluster.options["key_moved"])
     found.problems.extend(problems)
-    found.warnings.extend(warnings)
+    found.warnings.extend([] if by_default else warnings)
 
 
 def compare(
@@ -56,7 +71,8 @@ def compare(
     if not old:
         return [], [
             "this run enables encryption at rest, which cannot be undone. If you lose the key, "
-            "you lose the data; keep a copy of the Ansible vault in a safe place "
+            "you lose the accounts and encrypted objects; keep a copy of the Ansible vault in a "
+            "safe place. In an existing cluster, rotate the secrets afterwards "
             "(docs/encryption.md)"
         ] if new["service"] else []
     if not new["service"]:

@@ -49,7 +49,7 @@ RUN_OPTIONS: dict[str, Any] = {
     "adopted": False,
     "grafana_install": [True],
     "inventory_variables": None,
-    "encryption": {"service": "", "digest": ""},
+    "encryption": encryption.wanted({}),
     "release": "",
     "releases": [],
     "allow_downgrade": False,

@@ -56,9 +56,9 @@ minio_server_parity: null
 # Additional MINIO_* environment variables. They must be the same on all nodes.
 minio_server_settings: {}
 
-# Encryption at rest for new objects: `all`, `buckets` (only where the manifest enables it) or `none`. It cannot be turned off again
-# (docs/encryption.md).
-minio_server_encryption: none
+# Encryption at rest: `buckets` (accounts, settings, and objects only where the manifest enables it), `all` (also every new object) or `none`.
+# It cannot be turned off again, so a cluster that was installed without it must set this variable (docs/encryption.md).
+minio_server_encryption: buckets
 
 # The key for encryption at rest, as NAME:KEY. The default is derived from the master secret. Before
 # you change the master secret, set this variable to the current key.

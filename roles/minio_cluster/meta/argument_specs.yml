@@ -151,16 +151,18 @@ argument_specs:
         default: {}
       minio_server_encryption:
         description:
-          - Encryption at rest for new objects. V(buckets) encrypts only in buckets with C(encryption) in the manifest, and when a client requests it.
-          - It cannot be turned off again. If O(minio_server_settings) configures a KMS, that replaces O(minio_server_encryption_key).
+          - Encryption at rest. V(buckets) encrypts accounts and settings, and objects only in buckets with C(encryption) in the manifest, or when a
+            client requests it. V(all) also encrypts every new object.
+          - It cannot be turned off again, so a cluster that was installed without it must set this variable in its inventory.
+          - If O(minio_server_settings) configures a KMS, that replaces O(minio_server_encryption_key).
         type: str
         choices: [none, buckets, all]
-        default: none
+        default: buckets
       minio_server_encryption_key:
         description:
           - Key for encryption at rest, as C(NAME:KEY), where KEY is 32 bytes in base64.
-          - By default it is derived from the master secret. Set the old key here before you change that secret, or existing objects become
-            unreadable.
+          - By default it is derived from the master secret. Set the old key here before you change that secret, or accounts, settings and
+            encrypted objects become unreadable.
         type: str
         no_log: true
       minio_lb_port:

@@ -187,7 +187,7 @@ def facts(host: str, drives: int) -> dict[str, t.Any]:
         "drives": [mounted(count + 1) for count in range(drives)],
         "ports": [],
         "cluster": "",
-        "encryption": {"service": "", "digest": "", "file": ""},
+        "encryption": {"service": "", "digest": "", "file": "", "plain": False},
         "stopped": False,
         "former": False,
         "release": None,

@@ -100,6 +100,54 @@ def test_enabling_encryption_warns_that_it_is_irreversible():
     assert "cannot be undone" not in "".join(check_hosts()["warnings"])
 
 
+UNSET, BLANK, WITHOUT = (
+    {**ON, "minio_server_encryption": "buckets"},
+    node({}),
+    node({"MINIO_OPTS": "--json"}),
+)
+
+
+@pytest.mark.parametrize(
+    ("nodes", "variables", "written", "says"),
+    [
+        ([BLANK] * 3, UNSET, False, ""),
+        ([BUILT_IN] * 3, UNSET, False, ""),
+        # An interrupted installation, a replaced host, and a deleted key file.
+        ([BUILT_IN, BLANK, BLANK], UNSET, False, ""),
+        ([BUILT_IN, PLAIN, PLAIN], UNSET, False, ""),
+        (
+            [SETTING] * 3,
+            {**settings(MINIO_KMS_SECRET_KEY="own:" + "A" * 43 + "="), **UNSET},
+            False,
+            "",
+        ),
+        ([WITHOUT] * 3, UNSET, False, "Choose"),
+        ([WITHOUT, BLANK, BLANK], UNSET, False, "Choose"),
+        ([WITHOUT, WITHOUT, BUILT_IN], UNSET, False, "Choose"),
+        ([WITHOUT] * 3, settings(), True, ""),
+        ([WITHOUT] * 3, UNSET, True, "rotate"),
+        ([WITHOUT, WITHOUT, BUILT_IN], UNSET, True, ""),
+        ([WITHOUT] * 3, ON, False, "rotate"),
+        (
+            [WITHOUT] * 3,
+            {**settings(MINIO_KMS_KES_ENDPOINT="https://kes"), **UNSET},
+            False,
+            "rotate",
+        ),
+    ],
+)
+def test_only_a_cluster_without_a_key_must_choose(nodes, variables, written, says):
+    def change(cluster):
+        for name, found in zip(NODES, nodes):
+            cluster.facts[name]["encryption"] = found
+        cluster.options["encryption"] = encryption.wanted(variables)
+        cluster.options["inventory_variables"] = ["minio_server_encryption"] * written
+
+    result = check_hosts(change)
+    assert ["Choose" in text for text in result["problems"]] == [True] * (says == "Choose")
+    assert ("rotate" in "".join(result["warnings"])) == (says == "rotate")
+
+
 def test_adding_a_node_to_an_encrypted_cluster_passes_preflight_if_the_key_is_unchanged():
     nodes = {"minio1": BUILT_IN, "minio2": PLAIN}
     assert encryption.compare(nodes, encryption.wanted(ON), moved=False) == ([], [])

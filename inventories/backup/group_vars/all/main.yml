@@ -20,5 +20,5 @@ minio_server_settings:
 #   - name: operators
 #     email: {to: ops@example.com, from: backup@example.com, smarthost: "mail.example.com:587"}
 
-# Needed if the cluster encrypts objects.
+# Also encrypt the objects that the cluster sends unencrypted.
 # minio_server_encryption: all

@@ -50,7 +50,7 @@ minio_server_manage_hosts_file: true
 # For example, three nodes with 5, 10 or 15 drives each need parity 5.
 # minio_server_parity: 1
 
-# Encryption at rest for all new objects. It cannot be turned off again: read docs/encryption.md first.
+# Accounts and settings are encrypted at rest. This also encrypts all new objects: read docs/encryption.md first.
 # minio_server_encryption: all
 
 # Additional pools, to expand the cluster. Only append: never reorder or remove pools, or change their hosts and drives.
