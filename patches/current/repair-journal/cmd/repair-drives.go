@@ -211,13 +211,11 @@ func (er *erasureObjects) differences(ctx context.Context, bucket, object string
 
 // repairVersion returns nil when the version is alike on all drives that gave an answer before.
 func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, version string, interrupted bool, before []error) (failure error) {
-	lock := er.NewNSLock(key.bucket, key.object)
-	held, err := lock.GetLock(ctx, newDynamicTimeout(2*time.Second, 2*time.Second))
+	ctx, unlock, err := er.tryLockForHeal(ctx, key.bucket, key.object, version)
 	if err != nil {
-		return errRepairBusy
+		return err
 	}
-	defer lock.Unlock(held)
-	ctx = held.Context()
+	defer unlock()
 
 	opts := madmin.HealOpts{NoLock: true, Remove: true, ScanMode: madmin.HealNormalScan}
 	if key.scope == repairBitrot {
@@ -236,6 +234,10 @@ func (er *erasureObjects) repairVersion(ctx context.Context, key repairKey, vers
 			}
 		}
 		return nil
+	}
+
+	if isBesideReaders(ctx) && (isAbsence(err) || IsErr(err, errErasureReadQuorum, errFileCorrupt)) {
+		return errRepairBusy // Only a heal with the write lock judges a loss.
 	}
 
 	// A heal does not say whether its deletes worked, or why it has no quorum.

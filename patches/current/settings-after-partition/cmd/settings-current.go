@@ -211,7 +211,7 @@ func withCurrentSettings(handler http.HandlerFunc) http.HandlerFunc {
 				return
 			}
 		}
-		handler(w, r)
+		handler(w, noteBucket(r, bucket))
 	}
 }
 
