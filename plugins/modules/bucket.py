@@ -30,6 +30,8 @@ options:
     description:
       - Whether O(state=absent) also deletes all objects and versions in the bucket. Ignored
         otherwise.
+      - Their data in remote tiers is deleted, too. If the cluster has a tier, the versions are
+        deleted page by page, which takes longer and sends their events.
       - MinIO cannot force-delete a bucket with object lock or with active replication rules. The
         task fails in both cases.
     type: bool

@@ -1107,6 +1107,16 @@ integrity_faults:
     title: In the console's Rewind, Share and Preview give today's version
     fixed_in: []
     covered_by: []
+  - id: DATA-170
+    severity: medium
+    title: An upload that began before its bucket was created gets no version, retention or encryption
+    fixed_in: []
+    covered_by: []
+  - id: DATA-171
+    severity: low
+    title: A forced delete of a bucket or prefix leaves its data in the tier
+    fixed_in: []
+    covered_by: []
 
 # The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is
 # recognized. Open in such a build is what its release has, less `closes`, plus `causes`. So a newly found vulnerability counts as open.

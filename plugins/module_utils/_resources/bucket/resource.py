@@ -21,7 +21,7 @@ from ..._engine.model import Field, Observed, Plan, Wanted, filled
 from ..._engine.resource import Resource
 from ..._engine.source import Source
 from ..._engine.validation import UNSPLIT, VALUE
-from . import cors, facets, lifecycle, notification, protection, replication, rules
+from . import cors, facets, lifecycle, notification, protection, removal, replication, rules
 from .facets import FACETS
 
 _READ = ["s3:GetObject"]
@@ -354,8 +354,10 @@ class Bucket(Resource):
             replicate()
 
     def remove(self, client: Client, wanted: Wanted, observed: Observed) -> None:
-        headers = {} if observed.facts["empty"] else {"x-minio-force-delete": "true"}
-        client.s3("DELETE", wanted.name, headers=headers, attempt="remove it")
+        if observed.facts["empty"]:
+            client.s3("DELETE", wanted.name, attempt="remove it")
+        else:
+            removal.by_force(client, wanted.name)
 
     def names(self, source: Source) -> list[str]:
         root = rules.elements(source.s3("GET", attempt="list the buckets").body)
