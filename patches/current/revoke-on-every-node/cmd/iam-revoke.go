@@ -31,7 +31,7 @@ func (sys *IAMSys) revokeOnAllNodes(ctx context.Context, parent, kind string) er
 	for _, key := range keys {
 		for _, peer := range globalNotificationSys.LoadUser(ctx, key, true) {
 			if peer.Err != nil {
-				iamLogIf(ctx, fmt.Errorf("%s may accept a revoked token of %s until it restarts: %w", peer.Host.String(), parent, peer.Err))
+				iamLogIf(ctx, fmt.Errorf("%s may accept a revoked token of %s until it returns: %w", peer.Host.String(), parent, peer.Err))
 			}
 		}
 	}
