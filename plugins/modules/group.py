@@ -125,12 +125,12 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated, revocations
+from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.group import GROUP
 
 
 def main() -> None:
-    run(GROUP, revocations.unconfirmed, generated.leftovers)
+    run(GROUP, generated.leftovers)
 
 
 if __name__ == "__main__":

@@ -86,12 +86,11 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import revocations
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.policy import POLICY
 
 
 def main() -> None:
-    run(POLICY, revocations.unconfirmed)
+    run(POLICY)
 
 
 if __name__ == "__main__":

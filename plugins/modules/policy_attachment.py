@@ -101,14 +101,13 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import revocations
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.policy_attachment import (
     POLICY_ATTACHMENT,
 )
 
 
 def main() -> None:
-    run(POLICY_ATTACHMENT, revocations.unconfirmed)
+    run(POLICY_ATTACHMENT)
 
 
 if __name__ == "__main__":

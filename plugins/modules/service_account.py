@@ -129,7 +129,6 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import revocations
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import rotating
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.service_account import (
     SERVICE_ACCOUNT,
@@ -137,7 +136,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.service_a
 
 
 def main() -> None:
-    run(SERVICE_ACCOUNT, revocations.unconfirmed, around=rotating)
+    run(SERVICE_ACCOUNT, around=rotating)
 
 
 if __name__ == "__main__":

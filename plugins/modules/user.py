@@ -137,13 +137,13 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated, revocations
+from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import rotating
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.user import USER
 
 
 def main() -> None:
-    run(USER, revocations.unconfirmed, generated.leftovers, rotating)
+    run(USER, generated.leftovers, rotating)
 
 
 if __name__ == "__main__":

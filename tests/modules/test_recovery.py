@@ -192,7 +192,7 @@ def test_rebuild_keeps_objects_that_were_written_to_the_new_site(drill: Drill) -
 
 
 @pytest.mark.nightly
-def test_revocation_fails_loudly_while_a_site_is_down_and_holds_when_repeated(drill: Drill) -> None:
+def test_revocation_while_a_site_is_down_holds_after_its_return(drill: Drill) -> None:
     berlin, paris = drill.berlin, drill.paris
     drill.link("site")
     expected = {
@@ -204,25 +204,15 @@ def test_revocation_fails_loudly_while_a_site_is_down_and_holds_when_repeated(dr
     }
     module(berlin, "verify", **expected)
     paris.kill(1)
-    disabled = execute("user", {**account(berlin), "name": "app", "status": "disabled"}, False)
-    assert "user app: changed here, but" in disabled["msg"]
-    revoked = {"users": [{"name": "app", "state": "absent"}]}
-    assert (
-        "revoke them again"
-        in execute("apply", {**account(berlin), "manifest": revoked}, False)["msg"]
-    )
+    module(berlin, "apply", manifest={"users": [{"name": "app", "state": "absent"}]})
     assert berlin.request(1, "GET", "/data", keys=APP).status == 403
     assert "the site paris is offline" in execute("verify", expected, False)["msg"]
 
     paris.start(1)
-    until(
-        "the user's return", lambda: berlin.request(1, "GET", "/data", keys=APP).status == 200, 180
-    )
-    module(berlin, "apply", manifest=revoked)
     logins = [(site, keys) for site in (berlin, paris) for keys in (APP, KEY)]
-    assert not eventually(
-        lambda: any(
-            site.request(1, "GET", "/data", keys=keys).status != 403 for site, keys in logins
+    assert eventually(
+        lambda: all(
+            site.request(1, "GET", "/data", keys=keys).status == 403 for site, keys in logins
         ),
         70,
     )

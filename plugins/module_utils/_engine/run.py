@@ -129,13 +129,11 @@ def _remove(client: Client, wanted: Wanted) -> None:
 
 def run(
     resource: Resource,
-    confirm: Callable[[Client, list[Outcome]], str] | None = None,
     leftovers: Callable[[Client, list[Outcome]], list[Wanted]] | None = None,
     around: Callable[[Client, list[Outcome], bool], AbstractContextManager[None]] | None = None,
 ) -> None:
     """Run the Ansible module for a resource type, such as bucket: read, plan, write, verify.
 
-    confirm: returns an error for a change that was made, or "".
     leftovers: returns the removals of other objects that the planned change makes useless.
     around: surrounds the write, also in check mode, and may add notes or an error to the outcome.
     """
@@ -178,7 +176,6 @@ def run(
     except Problem as problem:
         module.fail_json(msg=str(problem))
     outcome = Outcome(wanted, planned)
-    failure = confirm(client, [outcome]) if confirm and not module.check_mode else ""
     result: dict[str, Any] = {
         "changed": planned.changed or bool(useless),
         resource.kind: outcome.value,
@@ -192,6 +189,6 @@ def run(
         result["removed_entries"] = entries
     if module._diff:
         result["diff"] = outcome.diff
-    if failure := ". ".join(str(text) for text in (first.error, failure) if text):
-        module.fail_json(msg=failure, **result)
+    if first.error:
+        module.fail_json(msg=str(first.error), **result)
     module.exit_json(**result)

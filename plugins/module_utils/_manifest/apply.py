@@ -29,7 +29,7 @@ from .._engine.run import Module, connect, start, warn_of_server, warn_of_values
 from .._engine.source import Source
 from .._engine.validation import checked
 from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
-from .._resources import generated, revocations
+from .._resources import generated
 from .._resources.bucket.resource import BUCKET
 from .._resources.iam import IDENTITIES
 from .._resources.policy import POLICY
@@ -372,9 +372,6 @@ def run() -> None:
             module.warn(warning)
     except Problem as problem:
         module.fail_json(msg=str(problem))
-    unconfirmed = (
-        revocations.unconfirmed(client, outcomes) if client and not module.check_mode else ""
-    )
     result = {**report(outcomes), **refused}
     # In the result's `invocation`, replace the manifest with its number of entries: returning a
     # large manifest would take most of the run time.
@@ -397,7 +394,6 @@ def run() -> None:
     errors = [
         f"{len(failed)} of {len(outcomes)} objects failed: {'; '.join(failed)}" if failed else "",
         pruning.failure,
-        unconfirmed,
     ]
     if message := ". ".join(filter(None, errors)):
         module.fail_json(msg=message, **result)

@@ -13,7 +13,7 @@ from .._api.client import Client
 from .._api.errors import Problem, Rejected
 from .._resources.bucket import replication
 from .._resources.bucket.notification import target_arn
-from .._resources.site_replication import REVOKE_AGAIN, silent_sites
+from .._resources.site_replication import silent_sites
 from .._resources.tier import TIER
 from . import backlog
 from .verify import check
@@ -46,7 +46,7 @@ def checks(client: Client, info: Mapping[str, Any]) -> list[dict[str, Any]]:
 def _sites(client: Client) -> tuple[list[str], str]:
     silent = silent_sites(client)
     if silent:
-        return [f"{silent}. {REVOKE_AGAIN}"], ""
+        return [silent], ""
     return [], "" if silent is None else "all sites answer"
 
 

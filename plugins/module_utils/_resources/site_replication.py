@@ -37,10 +37,6 @@ VERSION = {"api-version": "1"}
 # policies to the new sites.
 INITIAL_SYNC_SECONDS = 600
 WRONG_CREDENTIALS = ("SignatureDoesNotMatch", "InvalidAccessKeyId", "AccessDenied")
-REVOKE_AGAIN = (
-    "When a site returns, it can bring back the accounts, keys and permissions that were revoked "
-    "without it: revoke them again then (docs/replication.md#revoke-access)"
-)
 
 
 def _sites(sites: Sequence[Mapping[str, Any]]) -> dict[str, Any]:

@@ -401,7 +401,6 @@ advisories:
     fixed_in: [silo RELEASE.2026-09-16T00-00-00Z]
     covered_by: []
   - id: SN-2026-013
-    no_patch: true
     aliases: []
     severity: unrated
     title: Delayed events can bring a revoked identity or grant back

@@ -269,12 +269,6 @@ def test_deleted_versions_hide_nothing_while_the_target_is_down(nodes: Nodes) ->
     assert version_ids(nodes, bucket) == [marker, ids[0]]
 
 
-def untried(nodes: Nodes, bucket: str) -> bool:
-    """Return whether a drive has a version of a new key whose status is PENDING."""
-    files = (path for n in nodes.all for path in nodes.file(n, bucket).glob("new-*/xl.meta"))
-    return any(b"PENDING" in path.read_bytes() for path in files)
-
-
 @pytest.mark.nightly
 @pytest.mark.parametrize("event", ["outage", "kill", "stop", "overflow", "lost journal"])
 @fixed_by("replication-backlog", fails_on="1.2.0", environment=NO_SCANNER)
@@ -304,8 +298,6 @@ def test_300_missed_changes_are_counted_and_arrive_within_two_minutes(
             )
         written = time.monotonic()
         if event != "outage":
-            # If a drive misses a status, the version stays counted until the scanner comes (docs/known_issues.md).
-            until("the failed first tries", lambda: not untried(nodes, bucket))
             (nodes.stop if event == "stop" else nodes.kill)(1)
             if event == "lost journal":
                 nodes.file(1, ".minio.sys/repair/journal").unlink()

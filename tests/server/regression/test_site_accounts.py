@@ -49,7 +49,6 @@ def test_each_site_gets_the_accounts_that_were_added_or_disabled_without_it(node
             side.stop(1)
             other.start(1)
         site.start(1)
-        # The wait of docs/replication.md#revoke-access.
         eventually(lambda: accepted(nodes) == accepted(site) == valid, 180)
         assert (accepted(nodes) ^ valid, accepted(site) ^ valid) == (set(), set())
         for side in (nodes, site):

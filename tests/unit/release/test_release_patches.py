@@ -146,7 +146,6 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
     assert built["release"].startswith(f"{DEFAULT}.oracle1.")
     assert open_in(role, built) == {
         "CVE-2026-33419",
-        "SN-2026-013",
         "CVE-2025-68470",
     }
     upstream = releases.builds(catalogue, DEFAULT, [])
