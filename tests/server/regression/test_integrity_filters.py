@@ -157,7 +157,7 @@ def test_job_with_a_field_that_it_would_ignore_is_rejected(nodes: Nodes) -> None
 
 
 class Foreign(BaseHTTPRequestHandler):
-    """An S3 service with the one key `/key`, which MinIO cannot have. It denies reading tags."""
+    """An S3 service with the key `/key`, which MinIO cannot have. It denies reading tags."""
 
     def do_GET(self) -> None:
         body = b"x"
@@ -166,12 +166,13 @@ class Foreign(BaseHTTPRequestHandler):
         elif "versioning" in self.path:
             body = b"<VersioningConfiguration/>"
         elif "list-type" in self.path:
-            body = b"<ListBucketResult><Contents><Key>/key</Key><ETag>1</ETag><Size>1</Size>"
-            body += b"</Contents></ListBucketResult>"
+            item = b"<Contents><Key>%s</Key><ETag>11</ETag><Size>1</Size>"
+            item += b"<LastModified>2020-01-01T00:00:00Z</LastModified></Contents>"
+            body = b"<ListBucketResult>%s</ListBucketResult>" % (item % b"/key" + item % b"other")
         self.send_response(403 if "tagging" in self.path else 200)
         self.send_header("Content-Length", str(len(body)))
         self.send_header("Last-Modified", self.date_time_string(time.time()))
-        self.send_header("ETag", '"1"')
+        self.send_header("ETag", '"11"')
         self.end_headers()
         self.wfile.write(body * (self.command == "GET"))
 
@@ -195,4 +196,4 @@ def test_pull_fails_if_it_may_not_read_the_tags_of_its_filter(nodes: Nodes, fore
 @fixed_by("slash-replaces-nothing", **ONE)
 def test_pull_below_a_prefix_does_not_drop_a_leading_slash(nodes: Nodes, foreign) -> None:
     target, status = replicate(nodes, "/foreign", "source", {}, prefix="copy", **foreign)
-    assert status["failed"] and keys(nodes, target) == set()
+    assert (keys(nodes, target), status["failed"]) == ({"copy/other"}, True)
