@@ -50,6 +50,13 @@ var onVersion = map[policy.Action]policy.Action{
 	policy.DeleteObjectTaggingAction: policy.DeleteObjectVersionTaggingAction,
 }
 
+func versionAction(args policy.Args) policy.Action {
+	if version := args.ConditionValues["versionid"]; args.Below || len(version) > 0 && version[0] != "" {
+		return onVersion[args.Action]
+	}
+	return ""
+}
+
 // uploadKeys are condition keys that only the first request of a multipart upload has.
 var uploadKeys = []condition.KeyName{
 	condition.S3XAmzServerSideEncryption, condition.S3XAmzServerSideEncryptionCustomerAlgorithm, condition.S3XAmzServerSideEncryptionAwsKmsKeyID,
@@ -87,12 +94,18 @@ func policyFor(action policy.Action, bucket string) (*policy.BucketPolicy, error
 		return nil, nil
 	}
 	stored, loaded := globalBucketMetadataSys.loadedPolicy(bucket)
-	// These are usual for a bucket that does not exist, and must not load settings for it.
+	// These are usual for a bucket that does not exist, and must stay cheap.
 	if loaded || action == policy.CreateBucketAction || action == policy.HeadBucketAction || action == policy.GetBucketLocationAction {
 		return stored, nil
 	}
 	if isMinioMetaBucketName(bucket) || isReservedOrInvalidBucket(bucket, false) {
 		return nil, nil
+	}
+	// Settings that are loaded for a missing bucket would stay in memory.
+	if api := newObjectLayerFn(); api != nil {
+		if _, err := api.GetBucketInfo(GlobalContext, bucket, BucketOptions{NoMetadata: true}); isErrBucketNotFound(err) {
+			return nil, nil
+		}
 	}
 	stored, err := globalPolicySys.Get(bucket)
 	if errors.As(err, &BucketPolicyNotFound{}) || isErrBucketNotFound(err) {
@@ -101,10 +114,10 @@ func policyFor(action policy.Action, bucket string) (*policy.BucketPolicy, error
 	return stored, err
 }
 
-// refusal is the error for a request that was not allowed. If the bucket's policy could not be read, the client may retry.
+// refusal is the error for a request that was not allowed. If the bucket's policy could not be read, it says why.
 func refusal(action policy.Action, bucket string) APIErrorCode {
 	if _, err := policyFor(action, bucket); err != nil {
-		return ErrSlowDownRead
+		return toAPIErrorCode(GlobalContext, err)
 	}
 	return ErrAccessDenied
 }
@@ -169,7 +182,7 @@ func denies(one *policy.BPStatement, args policy.Args) bool {
 // deniesAction also knows the other names of a request. Unlike in an Allow, s3:GetObjectVersion does not include s3:GetObject.
 func deniesAction(one *policy.BPStatement, args policy.Args) bool {
 	other := args.Also
-	switch version := args.ConditionValues["versionid"]; {
+	switch {
 	case other != "":
 	case args.Action == policy.HeadBucketAction:
 		other = policy.ListBucketAction
@@ -177,8 +190,8 @@ func deniesAction(one *policy.BPStatement, args policy.Args) bool {
 		other = policy.GetObjectAction
 	case args.Action == policy.PutObjectAction && len(args.ConditionValues["RequestObjectTagKeys"]) > 0:
 		other = policy.PutObjectTaggingAction
-	case args.Below || len(version) > 0 && version[0] != "":
-		other = onVersion[args.Action]
+	default:
+		other = versionAction(args)
 	}
 	if len(one.Actions) == 0 {
 		return !one.NotActions.Match(args.Action) && (args.Action != policy.HeadBucketAction || !one.NotActions.Match(other))

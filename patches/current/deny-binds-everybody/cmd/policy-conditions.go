@@ -89,7 +89,7 @@ func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 		Statement []struct {
 			Effect    policy.Effect
 			Principal any
-			Condition map[string]any
+			Condition map[string]map[string]any
 		}
 	}
 	_ = json.Unmarshal(text, &document)
@@ -97,8 +97,12 @@ func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 		if kinds, _ := one.Principal.(map[string]any); len(kinds) > 1 {
 			return policy.Errorf("only the Principal * is supported")
 		}
-		for operator := range one.Condition {
-			differs := strings.Contains(operator, ":") && strings.Contains(operator, "Not") || operator == "NumericNotEquals" || operator == "DateNotEquals"
+		for operator, keys := range one.Condition {
+			// The server negates a whole set instead of each value, and these comparisons are false for a missing key.
+			delete(keys, string(condition.AWSCurrentTime))
+			delete(keys, string(condition.AWSEpochTime))
+			differs := strings.Contains(operator, ":") && strings.Contains(operator, "Not") ||
+				len(keys) > 0 && (operator == "NumericNotEquals" || operator == "DateNotEquals")
 			if differs && one.Effect == policy.Deny {
 				return policy.Errorf("%s is not supported in a Deny", operator)
 			}
@@ -107,6 +111,11 @@ func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 	for _, one := range parsed.Statements {
 		if len(one.Principal.AWS) != 1 || !one.Principal.AWS.Contains("*") {
 			return policy.Errorf("only the Principal * is supported: name users in a condition on aws:username, or give them an IAM policy")
+		}
+		for _, unchecked := range []policy.Action{policy.ReplicateTagsAction, policy.GetObjectVersionForReplicationAction} {
+			if one.Effect == policy.Deny && one.Actions.Contains(unchecked) {
+				return policy.Errorf("%s is not supported in a Deny", unchecked)
+			}
 		}
 		if one.Effect == policy.Deny && len(one.Conditions.Without(condition.ExistingObjectTag)) < len(one.Conditions) {
 			reads := len(one.Actions) > 0
