@@ -14,7 +14,7 @@ breaking_changes:
     A forced delete and a batch job need the permission for all keys below their prefix, and get 403 if a Deny could match one of them.
     Use ``mc rm -r``, or a narrower prefix.
 security_fixes:
-  - A Deny of ``s3:ListBucketVersions`` holds although ``s3:ListBucket`` is allowed.
+  - A Deny of ``s3:ListBucketVersions`` holds although ``s3:ListBucket`` is allowed, and so does a Deny of the actions on the tags of a version.
   - A fan-out upload needs the permission for each of its keys.
   - >-
     Policy conditions see the fields of a form upload, the versions in a bulk delete, the remaining retention days of an upload, and the signature

@@ -6,8 +6,10 @@
 from __future__ import annotations
 
 import http.client
+import http.server
 import io
 import json
+import threading
 import zipfile
 from urllib.parse import urlsplit
 
@@ -198,6 +200,7 @@ def test_policy_that_would_not_work_as_on_aws_is_rejected(nodes):
         {"Principal": {"AWS": "arn:aws:iam::123456789012:user/app"}},
         {"Principal": {"AWS": ["*", "app"]}},
         {"Principal": {"AWS": "*", "Service": "s3.amazonaws.com"}},
+        {"Action": "s3:ReplicateTags"},
         {"NotPrincipal": {"AWS": "app"}},
         {"Condition": {"StringEquals": {"s3:ExistingObjectTag/keep": "yes"}}},
         {"Condition": {"StringEquals": {"aws:PrincipalArn": "app"}}},
@@ -219,6 +222,49 @@ def test_site_replication_passes_a_deny_that_binds_the_clients_of_both_sites(nod
         must(nodes.request(1, "PUT", f"{bucket}/key", body=b"x", keys=USER))
         assert eventually(lambda: site.request(1, "GET", bucket, keys=USER).all("Key") == ["key"])
         assert site.get(1, f"{bucket}/key").status == 403
+
+
+@fixed_by("deny-binds-everybody", **ONE)
+def test_iam_deny_of_an_action_on_versions_holds(nodes):
+    bucket = nodes.bucket(versioned=True)
+    named = {"versionId": must(nodes.put(1, f"{bucket}/key", b"x")).version}
+    add_user(nodes, "app")
+    actions = ["s3:ListBucketVersions", "s3:GetObjectVersionTagging"]
+    denied = {"Effect": "Deny", "Action": actions, "Resource": f"{ARN}*"}
+    must(add_policy(nodes, "own", document(denied)))
+    attach(nodes, "own,readwrite", "app")
+    found = [
+        nodes.request(1, "GET", path, query, keys=USER).status
+        for path, query in (
+            (bucket, {}),
+            (bucket, {"versions": ""}),
+            (f"{bucket}/key", {"tagging": ""}),
+            (f"{bucket}/key", {"tagging": ""} | named),
+        )
+    ]
+    assert found == [200, 403, 200, 403]
+
+
+class AllowsAll(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b'{"result": true}')
+
+
+@fixed_by("deny-binds-everybody", **ONE)
+def test_deny_overrules_an_authorization_plugin(nodes):
+    bucket = nodes.bucket()
+    add_user(nodes, "app")
+    deny(nodes, bucket, "s3:PutObject", "/kept")
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), AllowsAll) as plugin:
+        threading.Thread(target=plugin.serve_forever, daemon=True).start()
+        nodes.environment["MINIO_POLICY_PLUGIN_URL"] = f"http://127.0.0.1:{plugin.server_port}"
+        nodes.restart()
+        found = [nodes.request(1, "PUT", f"{bucket}/{k}", keys=USER).status for k in ("a", "kept")]
+        plugin.shutdown()
+    assert found == [200, 403]
 
 
 @fixed_by("forced-delete-needs-permission", **ONE)
