@@ -50,8 +50,12 @@ usual:
 
 # Situations. Each is merged into the usual one.
 limit: {vars: {ansible_play_hosts: [minio1], ansible_play_hosts_all: [minio1]}}
+left_out: {vars: {__minio_server_kept: {skipped: true}}}
 ignored_deny:
-  results: {bucket_policy_info: {error: "", policies: {data: {Statement: [{Effect: Deny, Principal: "*", Action: s3:*, Resource: "arn:aws:s3:::data/*"}]}}}}
+  results: {bucket_policy_info: {error: "", policies: {data: &denying {Statement: [{Effect: Deny, Principal: "*", Action: s3:*, Resource: "arn:aws:s3:::data/*"}]}}}}
+old_deny:
+  vars: {groups: {minio_old: [minio3]}}
+  results: {manifest_info: {manifest: {buckets: [{name: data, policy: *denying}, {name: other}]}}}
 vip: {vars: {minio_lb_address: 192.0.2.10}}
 dropped: {vars: {minio_tls_rotation_until: dropped}}
 drained_on_balancer: {vars: {groups: {minio_lb: [minio2]}}, hosts: {minio2: {vars: {minio_lb_drained: [minio3]}}}}

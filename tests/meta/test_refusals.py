@@ -53,3 +53,26 @@ def test_installed_cluster_gets_no_key_by_default(role, situation, choice, asked
     row = Row("deploy", role, "", None, "failure", "", situation)
     said = "".join(observe(row, {"minio_server_encryption": choice} if choice else {}))
     assert ("#switch-it-on-in-an-existing-cluster" in said) == asked
+
+
+@pytest.mark.parametrize("playbook", ["deploy", "upgrade"])
+def test_update_stops_for_a_deny_that_will_bind_users(playbook: str) -> None:
+    row = Row(playbook, "minio_server", "", None, "failure", "", "ignored_deny")
+    message = next(observe(row, {}))
+    assert "bucket data: " in message and '{"aws:principaltype": "Anonymous"}' in message
+    reads = row._replace(place="bucket_policy_info.drives")
+    assert list(observe(reads, {"minio_release_corrections": ["1.5.0"]})) == []
+
+
+def test_live_move_stops_for_a_deny_that_will_bind_users() -> None:
+    row = Row("move_live", "minio_operations", "", None, "failure", "", "old_deny")
+    old = {
+        "minio_move_old_endpoint": "http://old:9000",
+        "minio_configure_manifest_old_root": {"users": [{"name": "old", "secret_key": "secret"}]},
+    }
+    assert "bucket data: " in next(observe(row, old))
+
+
+def test_load_balancer_names_itself_to_nodes_that_the_run_leaves_out() -> None:
+    row = Row("deploy", "minio_lb", "", None, "/etc/minio/trusted-proxies", "", "vip left_out")
+    assert "192.0.2.10/31\n192.0.2.12/31\n" in next(observe(row, {}))

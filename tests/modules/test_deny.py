@@ -25,6 +25,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket im
 from tests.support.builds import patched, released
 from tests.support.collection.modules import execute, runner
 from tests.support.collection.nginx import CLIENT, PROXY, nginx, rendered
+from tests.support.collection.playbooks import play
 from tests.support.endpoint import ROOT_USER
 from tests.support.network import free_port
 from tests.support.server import running
@@ -76,6 +77,28 @@ def test_update_stops_only_for_a_deny_that_will_bind_accounts(policy, tls, words
     assert len(found) == bool(words) and words in "".join(found)
 
 
+def check_before_update(server, **variables):
+    """Run the role's check against this server, and return its message."""
+    role = {"name": "oracle1.minio.minio_server", "tasks_from": "denies"}
+    said = server.directory / "said"
+    said.write_text("")
+    note = {"content": "{{ ansible_failed_result.msg }}", "dest": str(said), "mode": "0600"}
+    tasks = [
+        {"ansible.builtin.include_role": {"name": "oracle1.minio.minio_cluster", "public": True}},
+        {
+            "block": [{"ansible.builtin.include_role": role, "when": "__minio_checks_denies"}],
+            "rescue": [{"ansible.builtin.copy": note}],
+        },
+    ]
+    drives = [{"path": str(server.directory / "drive1")}]
+    settings = {
+        "minio_server_drives": drives,
+        "minio_master_secret": "the master secret of this test",
+    }
+    play(server.directory, tasks, server, environment={}, **settings, **variables)
+    return said.read_text()
+
+
 @pytest.mark.nightly
 @pytest.mark.extended
 def test_printed_condition_keeps_the_meaning_through_the_update(tmp_path):
@@ -87,6 +110,8 @@ def test_printed_condition_keeps_the_meaning_through_the_update(tmp_path):
         assert execute("bucket_policy_info", {"drives": ["/other"]}, True)["policies"] == {}
         (line,) = lockouts(execute("bucket_policy_info", drives, True)["policies"], False)
         assert line.startswith("bucket data: ")
+        assert line.partition("To keep")[2] in check_before_update(server)
+        assert "No server" not in check_before_update(server, minio_enforce_bucket_deny=True)
         kept = denying("data", json.loads(re.search('give it "Condition": (.*)', line)[1]))
         assert not run("bucket", {"name": "data", "policy": kept}).get("warnings")
         assert lockouts(execute("bucket_policy_info", drives, True)["policies"], False) == []

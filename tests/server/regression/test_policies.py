@@ -72,6 +72,11 @@ def generate(rng: random.Random, bucket: str) -> list[Statement]:
     return [base | {"Condition": {operator: {"aws:UserAgent": each}}} for each in values] or [base]
 
 
+def for_anonymous(statement: Statement) -> Statement:
+    only = {"StringEqualsIgnoreCase": {"aws:principaltype": "Anonymous"}}
+    return statement | {"Principal": "*", "Condition": statement.get("Condition", {}) | only}
+
+
 def allows(statements: list[Statement], action: str, resource: str, agent: str) -> bool:
     """Evaluate a policy by the rules that AWS documents."""
 
@@ -99,7 +104,7 @@ def test_generated_policies_are_refused_or_enforced_on_every_node(nodes: Nodes, 
     rng, accepted = random.Random(count), {}
     for bucket in (nodes.bucket() for _ in range(count)):
         name, statements = bucket[1:], [one for _ in range(3) for one in generate(rng, bucket)]
-        public = document(*(one | {"Principal": "*"} for one in statements))
+        public = document(*map(for_anonymous, statements))
         valid = b"Mistyped" not in public
         assert add_policy(nodes, name, document(*statements)).status == (200 if valid else 400), (
             statements

@@ -149,7 +149,7 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
         "CVE-2025-68470",
     }
     upstream = releases.builds(catalogue, DEFAULT, [])
-    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 41
+    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 42
 
 
 def test_patches_apply_only_to_releases_built_from_source(role, patch):
@@ -176,7 +176,7 @@ def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert plan["problems"] == [] and plan["previous"] == DEFAULT
-    assert sum(line.startswith("fixed") for line in plan["lines"]) == 37
+    assert sum(line.startswith("fixed") for line in plan["lines"]) == 39
     older = f"{DEFAULT}.oracle1.01234567"
     plan = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
     assert plan["problems"] == []
@@ -276,7 +276,7 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, patch):
     found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
     assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
     assert "faults DATA-2, DATA-4, " in found["warnings"][0]
-    assert len(open_in(role, built)) == 40
+    assert len(open_in(role, built)) == 41
 
 
 def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
@@ -287,8 +287,9 @@ def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     running = {"minio1": f"{DEFAULT}.oracle1.d74f2a11"}
     plan = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
     fixed = [line.split()[1] for line in plan["lines"] if line.startswith("fixed")]
-    assert fixed[:10] == [f"ORACLE1-2026-{number:03}" for number in range(1, 11)]
-    assert fixed[10:] == [
+    own = {f"ORACLE1-2026-{number:03}" for number in (*range(1, 11), 30)}
+    assert own | {"SN-2026-018"} <= set(fixed)
+    assert [name for name in fixed if name.startswith("DATA-")] == [
         item["id"] for item in faults if item["id"] not in {*CAUSED_BY_1_2_0, "DATA-96"}
     ]
 

@@ -84,6 +84,7 @@ class Hosts:
                 {
                     "__minio_server_install_dir": "minio",
                     "minio_server_pools": [{"hosts": NODES, "drives": ["/mnt/minio/drive1"]}],
+                    "minio_server_drives": [{"path": "/mnt/minio/drive1"}],
                     "minio_release_cache_dir": f"{self.home}/cache",
                     "ansible_facts": {"architecture": "x86_64"},
                     "__minio_artifacts": {"server": {"amd64": artifact}, "client": {}},
