@@ -133,7 +133,8 @@ def validated(module: str, given: dict[str, Any]) -> dict[str, Any]:
 def job(params: dict[str, Any]) -> dict[str, Any]:
     """Return the body of the request that starts a batch job."""
     client = mock.Mock(**{"admin.side_effect": Stop})
-    with mock.patch.object(batch, "demand"), pytest.raises(Stop):
+    reads = {"demand": mock.DEFAULT, "check_filters": mock.DEFAULT}
+    with mock.patch.multiple(batch, **reads), pytest.raises(Stop):
         batch.prepare(client, {**params, "unless_active": False}).act()
     return client.admin.call_args.kwargs["body"]
 
