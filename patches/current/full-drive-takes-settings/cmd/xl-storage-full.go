@@ -46,16 +46,23 @@ func movesNeed(bucket, name string) bool {
 		(name == poolMetaName || name == rebalMetaName || strings.HasPrefix(name, bucketMetaPrefix+SlashSeparator+minioMetaBucket+SlashSeparator))
 }
 
+// expiryNeeds says whether this is the definition or the state of a batch job that deletes.
+func expiryNeeds(bucket, name string) bool {
+	return bucket == minioMetaBucket &&
+		(strings.HasPrefix(name, batchJobPrefix+"/expire-") || strings.HasPrefix(name, batchJobReportsPrefix+"/expire-"))
+}
+
 func mayUseReserve(bucket, name string) bool {
-	return movesNeed(bucket, name) || isSettingsFile(bucket, name)
+	return movesNeed(bucket, name) || expiryNeeds(bucket, name) || isSettingsFile(bucket, name)
 }
 
 // borrowRoomFor is borrowRoom for the commit of a file.
-func (s *xlStorage) borrowRoomFor(volume, name string) (takeBack func()) {
+func (s *xlStorage) borrowRoomFor(source, volume, name string) (takeBack func()) {
 	switch volume, name = canonicalName(volume, name); {
+	case source == minioMetaMultipartBucket: // A failed completion costs the client all parts.
 	case !mayUseReserve(volume, name):
 		return func() {}
-	case movesNeed(volume, name):
+	case movesNeed(volume, name), expiryNeeds(volume, name):
 		return s.borrowRoom(leaveNothing)
 	}
 	return s.borrowRoom(leaveHalf)

@@ -5,10 +5,7 @@ package cmd
 
 import (
 	"context"
-	"errors"
 	"slices"
-	"strings"
-	"syscall"
 )
 
 // choosePool returns the pool for any write of data: that of the key while it has room, else another one.
@@ -57,20 +54,4 @@ func (z *erasureServerPools) checkPartRoom(ctx context.Context, pool int, bucket
 		return err
 	}
 	return toObjectErr(errDiskFull)
-}
-
-// fullOr returns errDiskFull if full drives alone have cost a write its quorum, and else err.
-// That happens when the drives fill up faster than their free space is read.
-func fullOr(err error, errs []error, quorum int) error {
-	full := 0
-	for _, one := range errs {
-		// Another node sends its error as text.
-		if one != nil && (errors.Is(one, errDiskFull) || strings.Contains(one.Error(), syscall.ENOSPC.Error())) {
-			full++
-		}
-	}
-	if quorum > 1 && len(errs)-full < quorum {
-		return errDiskFull
-	}
-	return err
 }

@@ -29,7 +29,7 @@ type pulledWrite struct {
 
 // beginPull checks the quota, and adds the metadata of the bucket's retention and encryption to opts.
 func beginPull(ctx context.Context, bucket, object string, source minio.ObjectInfo, replica, multipart bool, opts *ObjectOptions) (pulledWrite, error) {
-	if err := enforceBucketQuotaHard(ctx, bucket, source.Size); err != nil {
+	if err := checkQuotaOfKey(ctx, bucket, object, source.Size); err != nil {
 		return pulledWrite{}, err
 	}
 	opts.UserDefined = cloneMSS(opts.UserDefined)

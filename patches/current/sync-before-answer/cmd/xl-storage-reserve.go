@@ -5,9 +5,9 @@ package cmd
 
 import (
 	"context"
-	"errors"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -90,17 +90,41 @@ func (s *xlStorage) writeMetaOfDelete(ctx context.Context, volume, object string
 	if err = write(); !isNoSpace(err) || len(unused) == 0 || slices.ContainsFunc(requests, staying) {
 		return err
 	}
-	// The last resort. A crash now leaves a version without data, which was to be deleted anyway.
+	// The last resort. A crash now leaves a damaged version, which was to be deleted anyway.
 	for _, dir := range unused {
-		if failure := removeAll(dir); failure != nil {
-			return errors.Join(err, failure)
+		if part := partWithRoom(dir, len(buf)); part != "" {
+			return turnInto(part, pathJoin(s.drivePath, volume, object, xlStorageFormatFile), buf)
 		}
 	}
-	// XFS frees the blocks of removed files in the background.
-	for pause := 10 * time.Millisecond; ; pause *= 2 {
-		if err = write(); !isNoSpace(err) || pause > 200*time.Millisecond {
-			return err
+	return err
+}
+
+// partWithRoom returns a part in a data directory that has at least this size, or "".
+func partWithRoom(dir string, size int) string {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() && strings.HasPrefix(entry.Name(), "part.") && info.Size() >= int64(size) {
+			return pathJoin(dir, entry.Name())
 		}
-		time.Sleep(pause)
 	}
+	return ""
+}
+
+// turnInto replaces target with a file that has the inode and the blocks of part. Freed blocks could go to another writer.
+func turnInto(part, target string, content []byte) error {
+	file, err := os.OpenFile(part, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if _, err := file.Write(content); err != nil {
+		return err
+	}
+	if err := file.Truncate(int64(len(content))); err != nil {
+		return err
+	}
+	if err := file.Sync(); err != nil {
+		return err
+	}
+	return Rename(part, target)
 }
