@@ -58,8 +58,8 @@ options:
     description:
       - Maximum size of the bucket, in bytes or with a unit such as V(10GiB) or V(10GB). V(10G)
         means V(10GB), as in C(mc). V(0) means no limit.
-      - The limit is soft. MinIO compares it with the scanner's last count, so it accepts all
-        uploads until the next one.
+      - All versions count, and the parts of unfinished uploads. A burst over several nodes can
+        exceed the limit by one second of traffic.
     type: str
   tags:
     description:

@@ -25,13 +25,13 @@ from tests.modules.backup_sites import NAME, SAMPLE, Backup
 from tests.support import ROOT
 from tests.support.collection.modules import account, execute
 from tests.support.collection.playbooks import MASTER
-from tests.support.drives import mounted
+from tests.support.drives import mounted, use_up
 from tests.support.emergencies import commands
 from tests.support.mc import mc
 from tests.support.network import free_port
 from tests.support.nodes import Nodes
 from tests.support.packages import program
-from tests.support.s3 import must
+from tests.support.s3 import LEGAL_HOLD, must
 from tests.support.waiting import eventually, until
 
 pytestmark = pytest.mark.nightly
@@ -96,7 +96,7 @@ def full(tmp_path: Path):
             stack.enter_context(mounted(nodes.drive(node), "-o", "loop", image))
             subprocess.run(["fallocate", "-l", "130M", nodes.drive(node) / ".ballast"], check=True)
         stack.enter_context(nodes)
-        bucket = nodes.bucket(versioned=True)
+        bucket = nodes.bucket(locked=True)
         must(nodes.put(1, f"{bucket}/logs-kept", b"old"))
         must(nodes.put(1, f"{bucket}/logs-kept", b"new"))
         nodes.begin_upload(1, f"{bucket}/unfinished")
@@ -125,7 +125,7 @@ def test_full_cluster_with_versioning_takes_uploads_when_old_versions_are_remove
     nodes, bucket = full
     assert "emergencies.md#the-cluster-is-full" in failures(nodes)
     names = {"<bucket>": bucket[1:], "<folder>": "logs"}
-    usage, abort, delete, remove = commands("The cluster is full", names)[2:]
+    usage, abort, delete = commands("The cluster is full", names)[2:5]
     assert re.search(rf"MiB\s.*{bucket[1:]}", typed(nodes, usage))
     assert "unfinished" in typed(nodes, [*abort, "--dry-run"])
     assert must(nodes.get(1, bucket, uploads="")).all("Key") == ["unfinished"]
@@ -133,11 +133,48 @@ def test_full_cluster_with_versioning_takes_uploads_when_old_versions_are_remove
     assert must(nodes.get(1, bucket, uploads="")).all("Key") == []
     assert "logs/0" in typed(nodes, [*delete, "--dry-run"])
     typed(nodes, delete)
-    assert "logs/0" in typed(nodes, [*remove, "--dry-run"])
     assert not takes_uploads(nodes, 6)
-    typed(nodes, remove)
+    remove_old_versions(nodes, bucket)
     assert takes_uploads(nodes, 60)
-    assert must(nodes.get(1, bucket, versions="")).all("Key") == ["logs-kept"] * 2
+    assert eventually(lambda: versions(nodes, bucket) == ["logs-kept"] * 2)
+    assert must(nodes.list(1, bucket)).all("Key") == ["logs-kept"]
+
+
+def versions(nodes: Nodes, bucket: str) -> list[str]:
+    listed = nodes.s3().list_object_versions(Bucket=bucket[1:])
+    return [version["Key"] for version in listed.get("Versions", ())]
+
+
+def remove_old_versions(nodes: Nodes, bucket: str) -> None:
+    job = nodes.directory / "job.yml"
+    names = {"<bucket>": bucket[1:], "<folder>": "logs", "old-versions.yml": str(job)}
+    (_echo, definition, *_redirection), start = commands("The cluster is full", names)[5:]
+    job.write_text(definition)
+    typed(nodes, start)
+
+
+def test_removal_of_old_versions_revives_no_key_beside_a_lock_and_a_crash(full) -> None:
+    nodes, bucket = full
+    must(nodes.set(1, f"{bucket}/logs/0", "legal-hold", LEGAL_HOLD))
+    typed(nodes, commands("The cluster is full", {"<bucket>": bucket[1:], "<folder>": "logs"})[4])
+    stored = len(versions(nodes, bucket))
+    # The pause between the job's batches leaves time for the crash.
+    nodes.mc(1, "admin", "config", "set", "s3", "batch", "expiration_workers_wait=2s")
+    for _round in range(4):  # XFS frees blocks in the background.
+        for node in nodes.all:
+            use_up(nodes.drive(node))
+        time.sleep(0.7)
+    remove_old_versions(nodes, bucket)
+    until("the first removal", lambda: len(versions(nodes, bucket)) < stored)
+    nodes.kill(*nodes.all)
+    nodes.start(*nodes.all, wait=False)
+    until("the cluster", lambda: all(nodes.list(n, bucket).status == 200 for n in nodes.all))
+    assert len(versions(nodes, bucket)) > 3
+    assert must(nodes.list(1, bucket)).all("Key") == ["logs-kept"]
+    remove_old_versions(nodes, bucket)
+    assert eventually(lambda: versions(nodes, bucket) == ["logs-kept", "logs-kept", "logs/0"], 90)
+    assert must(nodes.list(1, bucket)).all("Key") == ["logs-kept"]
+    assert nodes.get(2, f"{bucket}/logs/0").status == 404
 
 
 @pytest.fixture

@@ -144,6 +144,17 @@ def injected(nodes: Nodes, node: int, rule: str, *files: Path) -> Iterator[Path]
             tracer.terminate()
 
 
+def use_up(drive: Path) -> None:
+    """Take every free block of a drive with a file that the server ignores, as another program would."""
+    with open(drive / ".minio.sys/ballast", "ab") as file:
+        step = 64 << 20
+        while step >= 1024:
+            try:
+                os.posix_fallocate(file.fileno(), os.fstat(file.fileno()).st_size, step)
+            except OSError:
+                step //= 2
+
+
 @contextlib.contextmanager
 def mounted(place: Path, *source: str | Path) -> Iterator[None]:
     place.mkdir(exist_ok=True)

@@ -1106,6 +1106,21 @@ integrity_faults:
     title: In the console's Rewind, Share and Preview give today's version
     fixed_in: []
     covered_by: []
+  - id: DATA-155
+    severity: high
+    title: A write that a full drive refuses is acknowledged without parity
+    fixed_in: []
+    covered_by: []
+  - id: DATA-156
+    severity: high
+    title: A refused change of metadata makes an object unreadable
+    fixed_in: []
+    covered_by: []
+  - id: DATA-157
+    severity: medium
+    title: A refused delete on full drives destroys the data of a listed version
+    fixed_in: []
+    covered_by: []
   - id: DATA-170
     severity: medium
     title: An upload that began before its bucket was created gets no version, retention or encryption
