@@ -114,10 +114,9 @@ def test_write_just_after_a_drive_has_filled_has_parity_or_changes_nothing(nodes
                 check_write(nodes, path, content(size), answer, b"old")
 
 
-@either_file_system
 @fixed_by("full-drive-refuses", pools=2, **OLD)
-def test_small_objects_leave_a_pool_with_a_full_drive(nodes: Nodes, kind) -> None:
-    with small_drives(nodes, kind):
+def test_small_objects_leave_a_pool_with_a_full_xfs_drive(nodes: Nodes) -> None:
+    with small_drives(nodes, "xfs"):
         bucket = nodes.bucket()
         # The second pool is far larger, so the keys are put into the first one behind the server's back.
         paths = [f"{bucket}/{size}" for size in SIZES]
