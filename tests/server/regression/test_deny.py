@@ -46,7 +46,8 @@ def deny(nodes, bucket, *arguments, **condition):
 def post(nodes, bucket, key, fields=None, headers=None):
     client = nodes.endpoint().boto3(*USER, signature_version="s3v4")
     fields = fields or {}
-    form = client.generate_presigned_post(bucket[1:], key, fields, [{k: fields[k]} for k in fields])
+    conditions = [{name: value} for name, value in fields.items() if name.startswith("x-amz-")]
+    form = client.generate_presigned_post(bucket[1:], key, fields, conditions)
     with requests.Session() as session:
         session.trust_env = False
         sent = session.post(form["url"], form["fields"], files={"file": b"x"}, headers=headers)
