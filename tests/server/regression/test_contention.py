@@ -6,10 +6,13 @@
 from __future__ import annotations
 
 import contextlib
+import http.client
 import os
 import select
-import socket
+import threading
 import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -22,13 +25,28 @@ from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.nightly
 # More than the buffers of a connection take.
-LARGE = os.urandom(24 << 20)
+LARGE = os.urandom(40 << 20)
 
 
-def paused_download(nodes: Nodes, key: str) -> socket.socket:
-    download = nodes.send(1, "GET", key)
-    download.recv(1, socket.MSG_PEEK)
-    return download
+@contextlib.contextmanager
+def slow_download(nodes: Nodes, key: str) -> Iterator[None]:
+    """Read LARGE slowly until the block ends, and then the rest. The server would drop a reader that pauses."""
+    with nodes.send(1, "GET", key) as connection, ThreadPoolExecutor(1) as pool:
+        response, hurry = http.client.HTTPResponse(connection), threading.Event()
+        response.begin()
+
+        def read() -> bytes:
+            pieces = []
+            while not hurry.wait(0.2):
+                pieces.append(response.read(32 << 10))
+            return b"".join(pieces) + response.read()
+
+        body = pool.submit(read)
+        try:
+            yield
+        finally:
+            hurry.set()
+        assert body.result() == LARGE
 
 
 @fixed_by("writers-get-a-turn", fails_on="1.5.0", environment=ENVIRONMENT)
@@ -50,13 +68,12 @@ def test_writer_gets_its_turn_where_half_of_the_lockers_admit_a_reader(nodes: No
 @fixed_by("writers-get-a-turn", passes_unpatched=True)
 def test_reads_pass_a_write_that_waits_for_a_slow_download(nodes: Nodes) -> None:
     must(nodes.put(1, key := f"{nodes.bucket()}/key", LARGE))
-    with paused_download(nodes, key) as download:
+    with slow_download(nodes, key):
         write, end = nodes.send(2, "PUT", key, body=b"new"), time.monotonic() + 8
         while time.monotonic() < end:
             assert nodes.request(3, "HEAD", key, timeout=5).status == 200
             time.sleep(0.1)
         assert not select.select([write], [], [], 0)[0]
-        assert receive(download).body == LARGE
     assert receive(write, "PUT").status == 200
 
 
@@ -67,22 +84,21 @@ def test_shard_is_rebuilt_during_a_slow_download(nodes: Nodes, healer: str, olde
     key = f"{(bucket := nodes.bucket())}/key"
     if older:
         must(nodes.put(1, key, PROBE))
-    if healer == "repair":
-        nodes.kill(3)
-        must(nodes.put(1, key, LARGE))
-        download = paused_download(nodes, key)
-        nodes.start(3)
-    else:
-        # The damage comes after the start of the read, which would queue a repair.
-        with missed(nodes, key, 3):
+    with contextlib.ExitStack() as download:
+        if healer == "repair":
+            nodes.kill(3)
             must(nodes.put(1, key, LARGE))
-            download = paused_download(nodes, key)
-        options = b'{"recursive": true, "scanMode": 1}'
-        must(nodes.request(1, "POST", f"/minio/admin/v3/heal{bucket}", body=options))
-    with download:
-        assert eventually(lambda: not differing(nodes, key), 40)
-        assert eventually(lambda: not any(map(nodes.pending, nodes.all)), 40)
+            download.enter_context(slow_download(nodes, key))
+            nodes.start(3)
+        else:
+            # The damage comes after the start of the read, which would queue a repair.
+            with missed(nodes, key, 3):
+                must(nodes.put(1, key, LARGE))
+                download.enter_context(slow_download(nodes, key))
+            options = b'{"recursive": true, "scanMode": 1}'
+            must(nodes.request(1, "POST", f"/minio/admin/v3/heal{bucket}", body=options))
+        assert eventually(lambda: not differing(nodes, key))
+        assert eventually(lambda: not any(map(nodes.pending, nodes.all)))
         nodes.await_lock(key)
-        assert receive(download).body == LARGE
     nodes.kill(1)
     assert eventually(lambda: nodes.get(3, key).body == LARGE)
