@@ -52,7 +52,8 @@ usual:
 limit: {vars: {ansible_play_hosts: [minio1], ansible_play_hosts_all: [minio1]}}
 left_out: {vars: {__minio_server_kept: {skipped: true}}}
 ignored_deny:
-  results: {bucket_policy_info: {error: "", policies: {data: &denying {Statement: [{Effect: Deny, Principal: "*", Action: s3:*, Resource: "arn:aws:s3:::data/*"}]}}}}
+  results:
+    bucket_policy_info: {error: "", policies: {data: &denying {Statement: [{Effect: Deny, Principal: "*", Action: s3:*, Resource: "arn:aws:s3:::data/*"}]}}}
 old_deny:
   vars: {groups: {minio_old: [minio3]}}
   results: {manifest_info: {manifest: {buckets: [{name: data, policy: *denying}, {name: other}]}}}
