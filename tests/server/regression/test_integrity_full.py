@@ -200,10 +200,9 @@ def test_refused_change_of_metadata_leaves_the_object_as_it_was(nodes: Nodes, de
             assert [path for path in paths if differing(nodes, path)] == []
 
 
-@either_file_system
 @fixed_by("full-drive-refuses", **OLD)
-def test_full_drives_take_tags_and_locks_from_their_reserve(nodes: Nodes, kind) -> None:
-    with small_drives(nodes, kind):
+def test_full_drives_take_tags_and_locks_from_their_reserve(nodes: Nodes) -> None:
+    with small_drives(nodes, "ext4"):  # XFS has a few blocks to spare by itself.
         path = f"{nodes.bucket(locked=True)}/key"
         must(nodes.put(1, path, content(4000)))
         keep_full(nodes, *nodes.all)
