@@ -93,6 +93,9 @@ func (s *xlStorage) removeUnused(volumeDir string, unused []string, failure erro
 		return
 	}
 	for _, dir := range unused {
-		s.deleteFile(volumeDir, dir, true, false)
+		// An inline version has no directory, and a failed move to the trash is retried.
+		if !osIsNotExist(Access(dir)) {
+			s.deleteFile(volumeDir, dir, true, false)
+		}
 	}
 }
