@@ -40,7 +40,7 @@ STATES: dict[str, list[dict[str, Any]]] = {
         {"tags": {}, "tags_authoritative": True},
         {"tags": {"owner": "ocr", "count": 5, "on": "true"}, "tags_authoritative": True},
         {"tags": {"owner": "a b+c=d:/@", "empty": ""}, "tags_authoritative": True},
-        {"tags": {"owner": None}},
+        {"tags": {"owner": None}, "tags_authoritative": False},
     ],
     "policy": [
         {"access": "private"},
@@ -93,7 +93,7 @@ STATES: dict[str, list[dict[str, Any]]] = {
                 {"id": "e", "delete_marker_expire_days": 2, "size_less_than": 10},
             ]
         },
-        {"lifecycle": [{"id": "a", "state": "absent"}]},
+        {"lifecycle": [{"id": "a", "state": "absent"}], "lifecycle_authoritative": False},
     ],
     "default_retention": [
         {"object_lock": True, "default_retention": {}},
@@ -134,7 +134,7 @@ STATES: dict[str, list[dict[str, Any]]] = {
                 },
             ]
         },
-        {"notification": [{"id": "a", "state": "absent"}]},
+        {"notification": [{"id": "a", "state": "absent"}], "notification_authoritative": False},
     ],
 }
 PAIRS = [pair for facet, states in STATES.items() for pair in pairs(states, facet)]

@@ -265,7 +265,7 @@ def test_non_empty_bucket_is_pruned_only_when_forced(converge, run, server):
         assert removed(result) == {"bucket bare"}
         for bucket in ("full", "old-versions"):
             assert (
-                f"bucket {bucket}: cannot remove it: the bucket contains objects or object versions; prune_force: true deletes them"
+                f"bucket {bucket}: cannot remove it: the bucket contains objects or object versions; an entry with state: absent and force: true"
                 in result["msg"]
             )
     assert s3.get_object(Bucket="full", Key="key")["Body"].read() == b"content"

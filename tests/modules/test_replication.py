@@ -81,7 +81,7 @@ STATES = [
             "target": to("two"),
         },
     ),
-    state({"id": "offsite", "state": "absent"}),
+    state({"id": "offsite", "state": "absent"}, replication_authoritative=False),
 ]
 
 
