@@ -38,7 +38,7 @@ from tests.support.s3 import Response, must
 HERE = Path(__file__).resolve().parent
 
 WORKERS, BULK = 9, 500
-SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "4 MiB": 4 << 20}
+SIZES = {"4 KiB": 4 << 10, "64 KiB": 64 << 10, "256 KiB": 256 << 10, "4 MiB": 4 << 20}
 # Benchmark case -> (HTTP method, whether each request uses a new object key).
 REQUESTS = {"PUT, overwrite": ("PUT", False), "GET": ("GET", False), "PUT, new key": ("PUT", True)}
 # Requests per second, and CPU milliseconds per request.
@@ -46,12 +46,18 @@ Figures = tuple[float, float]
 
 
 def load(
-    program: Path, store: stores.Store, method: str, fresh: bool, size: int, seconds: float
+    program: Path,
+    store: stores.Store,
+    method: str,
+    fresh: bool,
+    size: int,
+    seconds: float,
+    bucket: str = "bench",
 ) -> Figures:
     """Run the load generator."""
     options = {
         "targets": ",".join(f"http://{address}" for address in store.addresses),
-        "prefix": f"bench/{size}/",
+        "prefix": f"{bucket}/{size}/",
         "account": ":".join(store.account),
         "method": method,
         "fresh": fresh,
@@ -62,7 +68,7 @@ def load(
     # Upload the test objects before each measurement. The previous measurement aborted its last requests, and on an unpatched MinIO server an aborted
     # overwrite can destroy the object.
     for worker in range(0 if fresh else WORKERS):
-        store.put(worker, f"{size}/{worker}", size)
+        store.put(worker, f"{size}/{worker}", size, bucket)
     os.sync()
     before = cpu_seconds(store.pids)
     command = [str(program), *(f"-{name}={value}" for name, value in options.items())]
@@ -114,6 +120,22 @@ def bulk_cases(nodes: Nodes) -> dict[str, Callable[[], Figures]]:
         f"DeleteObjects, {BULK} keys, versioned": partial(bulk_delete, nodes, True),
         f"ListMultipartUploads, beside {BULK} others": partial(repeat, nodes, uploads, 100),
     }
+
+
+def guarded_bucket(nodes: Nodes) -> str:
+    """Return the name of a new bucket with a quota and a Deny, which let the benchmark's requests pass."""
+    name = nodes.bucket()[1:]
+    deny = {
+        "Effect": "Deny",
+        "Principal": "*",
+        "Action": "s3:*",
+        "Resource": f"arn:aws:s3:::{name}/*",
+        "Condition": {"NotIpAddress": {"aws:SourceIp": "127.0.0.0/8"}},
+    }
+    policy = {"Version": "2012-10-17", "Statement": [deny]}
+    must(nodes.set(1, f"/{name}", "policy", json.dumps(policy).encode()))
+    nodes.mc(1, "quota", "set", f"s3/{name}", "--size", "1TiB")
+    return name
 
 
 def cell(runs: list[Figures], ours: list[Figures]) -> str:
@@ -180,6 +202,14 @@ def main() -> None:
                     [partial(load, program, store, *given) for store in clusters],
                     arguments.rounds,
                 )
+        guarded = [store.nodes and guarded_bucket(store.nodes) for store in clusters]
+        for name, (method, fresh) in REQUESTS.items() if "4 KiB" in arguments.sizes else ():
+            given = (method, fresh, SIZES["4 KiB"], arguments.seconds)
+            sides: list[Callable[[], Figures] | None] = [
+                partial(load, program, store, *given, bucket) if bucket else None
+                for store, bucket in zip(clusters, guarded)
+            ]
+            compare(f"{name}, 4 KiB, with quota and policy", sides, arguments.rounds)
         bulk = [
             bulk_cases(store.nodes) if store.nodes and not arguments.no_bulk else {}
             for store in clusters

@@ -66,8 +66,8 @@ class Store:
             region="us-east-1",
         )
 
-    def put(self, worker: int, key: str, size: int) -> None:
-        self.client(worker).put_object("bench", key, io.BytesIO(os.urandom(size)), size)
+    def put(self, worker: int, key: str, size: int, bucket: str = "bench") -> None:
+        self.client(worker).put_object(bucket, key, io.BytesIO(os.urandom(size)), size)
 
     def spawn(self, stack: ExitStack, folder: Path, *command: str) -> None:
         environment = {"HOME": str(folder), "RUST_LOG": "warn", "AWS_EC2_METADATA_DISABLED": "true"}
