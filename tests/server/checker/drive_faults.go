@@ -28,6 +28,27 @@ func (m *nemesis) emptyDrive(signal syscall.Signal) {
 	m.revive(n)
 }
 
+// threeInARow injects an outage, a drive replacement and a power loss. The power fails before, during
+// or after the heal of the new drive. The history records them under their own names.
+func (m *nemesis) threeInARow() {
+	m.name = "power-loss"
+	if m.coin() {
+		m.powerLoss(m.anyNode())
+	} else {
+		m.name = "kill"
+		m.outage(m.anyNode(), syscall.SIGKILL)
+	}
+	m.name = "empty-drive"
+	m.emptyDrive(pick(m.random, []syscall.Signal{syscall.SIGTERM, syscall.SIGKILL}))
+	if m.random.IntN(3) == 0 {
+		m.awaitRedundancy()
+	} else {
+		m.pause(0, 12)
+	}
+	m.name = "power-loss-all"
+	m.powerLoss(m.cluster.nodes...)
+}
+
 func (m *nemesis) replaceDrives(drives []drive) {
 	for _, d := range drives {
 		d.unmount()

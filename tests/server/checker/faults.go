@@ -32,6 +32,7 @@ var faultsByName = map[string]func(*nemesis){
 	"empty-drive":    func(m *nemesis) { m.emptyDrive(syscall.SIGTERM) },
 	"lost-host":      func(m *nemesis) { m.emptyDrive(syscall.SIGKILL) },
 	"second-failure": (*nemesis).secondFailure,
+	"three-in-a-row": (*nemesis).threeInARow,
 	"full-drives":    (*nemesis).fullDrives,
 	"rollback":       (*nemesis).rollback,
 	"rollback-most":  (*nemesis).rollbackMost,
@@ -42,7 +43,7 @@ var faultsByName = map[string]func(*nemesis){
 
 func defaultFaults() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(faultsByName)), func(name string) bool {
-		return slices.Contains([]string{"none", "update", "second-failure", "rebalance"}, name) || name == "clock-skew" && runtime.GOARCH != "amd64"
+		return slices.Contains([]string{"none", "update", "second-failure", "three-in-a-row", "rebalance"}, name) || name == "clock-skew" && runtime.GOARCH != "amd64"
 	})
 }
 

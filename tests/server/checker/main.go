@@ -46,7 +46,7 @@ func parseOptions() options {
 	flag.Uint64Var(&o.seed, "seed", rand.Uint64N(1_000_000), "selects faults and operations (default: random)")
 	flag.DurationVar(&o.duration, "duration", 2*time.Minute, "of the load; it lasts until each fault was injected once")
 	flag.IntVar(&o.clients, "clients", 6, "concurrent clients")
-	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, second-failure, rebalance")
+	faults := flag.String("faults", strings.Join(defaultFaults(), ","), "also: none, second-failure, three-in-a-row, rebalance")
 	flag.StringVar(&o.directory, "dir", os.TempDir(), "where the run's directory is created")
 	flag.Parse()
 

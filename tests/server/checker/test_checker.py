@@ -87,6 +87,14 @@ def test_each_cluster_layout_loses_no_write_in_ten_minutes_of_fault_injection(
 
 
 @pytest.mark.nightly
+@pytest.mark.extended
+@pytest.mark.parametrize("seed", range(101, 121))
+def test_outage_new_drive_and_power_loss_in_a_row_lose_no_write(check, server: str, seed) -> None:
+    faults = ",".join(["three-in-a-row"] * 10)
+    check(server, f"-faults={faults}", "-duration=0", "-clients=1", f"-seed={seed}")
+
+
+@pytest.mark.nightly
 def test_unchanged_keys_survive_more_failures_than_the_parity_covers(check, server: str) -> None:
     check(server, "-faults=second-failure", "-duration=3m")
 
