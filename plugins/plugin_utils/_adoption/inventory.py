@@ -23,6 +23,7 @@ from .._preflight import drives as drive_checks
 from .._preflight import settings as setting_checks
 from .._topology.notices import notices
 from .._topology.topology import plan
+from . import queues
 
 Server = Mapping[str, Any]
 
@@ -66,8 +67,6 @@ _RENAMED = {
 _PROTECTING = ("MINIO_SSE_", "MINIO_WORM")
 # Settings that fit only the old number of drives.
 _LAYOUT = ("MINIO_ERASURE_SET_DRIVE_COUNT", "MINIO_STORAGE_CLASS_RRS")
-# The only place besides the drives where minio.service may store files.
-_QUEUES = "/var/lib/minio-queue/"
 # Prefixes of MINIO_* variables that adopt.yml drops from the existing cluster's settings, because
 # only the entrypoint scripts of container images read them.
 _SCRIPTS = (
@@ -103,7 +102,7 @@ def adoption(
     found: the results of running_servers_info, by machine name.
     hosts: addresses of the new hosts, in node order. If empty, the cluster is adopted in place.
     hostvars: Ansible's variables of the machines.
-    manifest: the cluster's exported manifest, for `notices`.
+    manifest: the cluster's exported manifest, once it has been read.
 
     Returns only `problems` if the cluster cannot be adopted. Otherwise also:
     - `nodes` in the cluster's drive order, with `name`, `address` and `source` (minio_move_from)
@@ -114,6 +113,7 @@ def adoption(
     - `machines`: the Ansible connection variables of each machine
     - `parity`: None for MinIO's default
     - `settings` and `secret_settings`: the environment variables to carry over
+    - `manifest`: the manifest for the new inventory
     - `left_out`: the dropped environment variables and flags, each with the reason
     - `vault_names`: the Ansible variable for each secret setting
     - `root_user`, `root_name` (the same, escaped for a manifest) and `root_password`
@@ -123,7 +123,8 @@ def adoption(
         for machine, several in found.items()
         for server in several
     ]
-    if problems := _check_cluster(found, servers):
+    manifest = manifest or {}
+    if problems := _check_cluster(found, servers) + queues.problems(manifest):
         return {"problems": problems}
     pooled = not hosts and all(server.get("node") for server in servers)
     live_only = "" if pooled else _other_layout(servers, hosts)
@@ -134,6 +135,7 @@ def adoption(
     servers.sort(key=lambda server: _place(server["drives"][0]))
     first = servers[0]
     settings = _settings(first["environment"])
+    settings |= queues.settings(settings, manifest)
     if live_only:
         settings = {name: value for name, value in settings.items() if name not in _LAYOUT}
     flags = {
@@ -145,7 +147,8 @@ def adoption(
     return {
         **(_new_layout(hosts) if live_only else _same_layout(servers, hosts, settings, pooled)),
         "live_only": live_only,
-        "notices": notices(manifest or {}, first["root_user"])
+        "manifest": queues.without_moved(manifest),
+        "notices": notices(manifest, first["root_user"])
         + [f"the flag {flag} is left out: {why}" for flag, why in flags.items()],
         "machines": {
             machine: {
@@ -281,10 +284,6 @@ def _settings(environment: Mapping[str, str]) -> dict[str, str]:
     for old, new in _RENAMED.items():
         if old in kept:
             kept.setdefault(new, kept.pop(old))
-    for name, value in kept.items():
-        # With one queue that it cannot write, MinIO loads no notification target at all.
-        if "_QUEUE_DIR" in name and value and not value.startswith(_QUEUES):
-            kept[name] = _QUEUES + name.removeprefix("MINIO_").replace("_QUEUE_DIR", "").lower()
     return kept
 
 

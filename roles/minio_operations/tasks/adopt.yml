@@ -59,6 +59,13 @@
       oracle1.minio.manifest_info:
       register: __minio_adopt_cluster
 
+    - name: adopt | Check that the cluster's settings can be adopted
+      ansible.builtin.assert:
+        that: __minio_adopted.problems | length == 0
+        quiet: true
+        success_msg: The settings can be adopted
+        fail_msg: "{{ (['Nothing was written.'] + __minio_adopted.problems) | join('\n- ') }}"
+
     - name: adopt | Create the inventory's folders
       ansible.builtin.file:
         path: "{{ minio_adopt_into | expanduser | realpath }}/group_vars/all"
@@ -88,7 +95,7 @@
     - name: adopt | Show who will notice a change
       ansible.builtin.debug:
         msg: >-
-          {{ (__minio_adopt_servers | oracle1.minio.adoption(__minio_adopt_hosts, manifest=__minio_adopt_cluster.manifest)).notices
+          {{ __minio_adopted.notices
           + ([__minio_adopt_clients[minio_adopt_endpoint | urlsplit('scheme')]] if __minio_adopt_hosts else []) }}
       vars:
         __minio_adopt_clients:

@@ -109,8 +109,9 @@ def test_inventory_generated_from_an_existing_cluster_keeps_jinja_syntax_literal
     found = old_servers(text)
     accounts = {"service_accounts": [{"access_key": "key", "description": text}]}
     variables = {
-        "__minio_adopted": adoption(found, hosts, dict.fromkeys(found, {"ansible_user": text})),
-        "__minio_adopt_cluster": {"manifest": escaped(accounts)},
+        "__minio_adopted": adoption(
+            found, hosts, dict.fromkeys(found, {"ansible_user": text}), escaped(accounts)
+        ),
         "__minio_adopt_hosts": hosts,
         "__minio_adopt_state": {"info": {"backend": {"standard_parity": 1}}},
         "minio_adopt_into": "adopted",

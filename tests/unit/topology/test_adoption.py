@@ -247,3 +247,16 @@ def test_import_names_each_dropped_flag_of_any_server():
     found = adoption({"old": servers}, HOSTS, VARS)
     assert list(found["left_out"]) == ["--sftp", "--memlimit"]
     assert "--sftp is left out: this collection serves neither FTP nor SFTP" in found["notices"][1]
+
+
+def test_stored_queue_moves_unless_the_name_of_its_target_fits_no_variable():
+    def adopted(name):
+        entry = {"name": name, "settings": {"enable": "on", "queue_dir": "/home/events"}}
+        old = {"old": [server(number) for number in (1, 2, 3)]}
+        return adoption(old, HOSTS, VARS, {"config": [entry]})
+
+    found = adopted("audit_kafka")
+    assert found["settings"] == {"MINIO_AUDIT_KAFKA_QUEUE_DIR": "/var/lib/minio-queue/audit_kafka"}
+    assert found["manifest"] == {"config": [{"name": "audit_kafka", "settings": {"enable": "on"}}]}
+    [problem] = adopted("notify_webhook:my-app")["problems"]
+    assert "/home/events of notify_webhook:my-app" in problem
