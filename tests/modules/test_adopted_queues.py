@@ -31,7 +31,7 @@ def test_stored_queue_is_replaced_from_the_first_start(tmp_path, monkeypatch):
         nodes.mc(1, "admin", "config", "set", "s3", *target)
         nodes.restart()
         nodes.mc(1, "event", "add", f"s3{bucket}", "arn:minio:sqs::app:webhook")
-        exported = execute("manifest_info", connection)["manifest"]
+        exported = execute("manifest_info", connection, False)["manifest"]
         moved = queues.settings({}, exported)
         assert settings.check(moved) == ([], [])
 
@@ -42,5 +42,7 @@ def test_stored_queue_is_replaced_from_the_first_start(tmp_path, monkeypatch):
         nodes.start(*nodes.all)
         must(nodes.put(1, f"{bucket}/first", b"x"))
         until("the event", lambda: f"{bucket}/first" in receiver.objects(), 30)
-        applied = execute("apply", {**connection, "manifest": queues.without_moved(exported)})
+        applied = execute(
+            "apply", {**connection, "manifest": queues.without_moved(exported)}, False
+        )
         assert (applied.get("failed"), applied["changed"]) == (None, False)
