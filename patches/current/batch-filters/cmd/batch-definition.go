@@ -12,7 +12,8 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// checkJobDefinition rejects what a job would ignore, and so act on more objects: an unknown field or a negative age.
+// checkJobDefinition rejects what a job would ignore, and so act on more objects: an unknown field, a negative age,
+// or an expiry's filter without a value.
 func checkJobDefinition(text []byte) error {
 	var definition any
 	err := yaml.Unmarshal(text, &definition)
@@ -20,12 +21,36 @@ func checkJobDefinition(text []byte) error {
 		err = checkJobFields("", definition, reflect.TypeFor[BatchJobRequest]())
 	}
 	if err != nil {
-		return batchReplicationJobError{Code: "InvalidArgument", Description: err.Error(), HTTPStatusCode: http.StatusBadRequest}
+		return invalidJob(err)
 	}
 	return nil
 }
 
+func invalidJob(err error) error {
+	return batchReplicationJobError{Code: "InvalidArgument", Description: err.Error(), HTTPStatusCode: http.StatusBadRequest}
+}
+
+// widensExpiry says whether a field is written without a value, so that the job would delete more.
+// MinIO's own template has an empty purge, and "" is the usual prefix of a whole bucket.
+func widensExpiry(path string, value any) bool {
+	if path != ".expire.prefix" && !strings.HasPrefix(path, ".expire.rules.") || path == ".expire.rules.purge" {
+		return false
+	}
+	switch value := value.(type) {
+	case string:
+		return value == "" && path != ".expire.prefix" && !strings.HasSuffix(path, ".value")
+	case []any:
+		return len(value) == 0
+	case map[string]any:
+		return len(value) == 0
+	}
+	return value == nil
+}
+
 func checkJobFields(path string, value any, kind reflect.Type) error {
+	if widensExpiry(path, value) {
+		return fmt.Errorf("%s is empty, so it would protect no object: give it a value, or remove it", path[1:])
+	}
 	for kind.Kind() == reflect.Pointer || kind.Kind() == reflect.Slice {
 		kind = kind.Elem()
 	}
