@@ -148,3 +148,18 @@ def test_load_balancer_names_the_client_and_passes_administration_from_admin_net
         assert [status(one, {"tagging": ""}) for one in ("127.0.0.1", CLIENT)] == [200, 403]
         office = {"X-Forwarded-For": "192.0.2.7"}
         assert [status(one, {}, **office) for one in (PROXY, CLIENT)] == [200, 403]
+
+
+def test_run_names_the_deny_that_access_removes(converge, server):
+    name = server.new()
+    converge("bucket", {"name": name, "policy": denying(name, ELSEWHERE)})
+    [gone] = converge("bucket", {"name": name, "access": "public"})["removed_entries"]["policy"]
+    assert "aws:SourceIp" in gone
+    assert "removed_entries" not in converge("bucket", {"name": name, "access": "private"})
+
+
+def test_policy_of_another_bucket_is_rejected_before_the_bucket_exists(run, server):
+    name = server.new()
+    result = run("bucket", {"name": name, "policy": denying("amzn-s3-demo-bucket")})
+    assert "arn:aws:s3:::amzn-s3-demo-bucket, which is another bucket" in result["msg"]
+    assert name not in [one["Name"] for one in server.boto3().list_buckets()["Buckets"]]

@@ -9,6 +9,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from .._common import denies
 from .state import Plan
 
 AUTHORITATIVE = {"type": "bool", "default": True}
@@ -27,7 +28,16 @@ def removed_entries(plan: Plan) -> dict[str, list[str]]:
         if before != after and (isinstance(before, list) or option == "tags"):
             staying = set(map(_label, after or ()))
             found[option] = [name for name in map(_label, before or ()) if name not in staying]
+        elif before != after and option == "policy":
+            kept = _denials(after)
+            found[option] = [name for name in _denials(before) if name not in kept]
     return {option: names for option, names in found.items() if names}
+
+
+def _denials(policy: Any) -> list[str]:
+    """Name the Deny statements of a bucket policy, because their removal opens the bucket."""
+    statements = denies.binding(policy) if isinstance(policy, Mapping) else []
+    return [json.dumps(one, sort_keys=True) for one in statements if "Principal" in one]
 
 
 def _label(entry: Any) -> str:

@@ -151,6 +151,11 @@ def test_job_with_a_field_that_it_would_ignore_is_rejected(nodes: Nodes) -> None
         ({"rules": [{"type": "object", "olderthan": "7d"}]}, "expire.rules.olderthan is not a"),
         ({"rules": [{"type": "object"}], "prefixes": ["tmp/"]}, "expire.prefixes is not a"),
         ({"rules": [{"type": "object", "olderThan": "-7d"}]}, "olderThan is -7d"),
+        ({"rules": [{"type": "object", "tags": []}]}, "tags is empty"),
+        ({"rules": [{"type": "object", "name": ""}]}, "name is empty"),
+        ({"rules": [{"type": "object", "purge": {"retainVersions": None}}]}, "retainVersions is"),
+        ({"rules": [{"type": "object"}], "prefix": None}, "prefix is empty"),
+        ({"rules": [{"type": "object", "tags": {"a": "b"}}]}, "cannot unmarshal"),
     ]:
         refusal = start(nodes, "expire", bucket=bucket[1:], **job)
         assert refusal.status == 400 and words in refusal.body.decode()

@@ -280,6 +280,11 @@ class Bucket(Resource):
                 "supports only *: write an IAM policy instead, and attach it to the user. A Deny "
                 "can name users in a condition on aws:username"
             )
+        if foreign := _foreign_resources(after.get("policy") or {}, wanted.name):
+            return (
+                f"the bucket policy has the resource {foreign[0]}, which is another bucket: "
+                f"write arn:aws:s3:::{wanted.name}, or arn:aws:s3:::{wanted.name}/* for its objects"
+            )
         facts = observed.facts if observed else {}
         locked = bool(after.get("object_lock") or facts.get("locked"))
         versioning = after.get("versioning")
@@ -404,6 +409,16 @@ def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> li
         return []
     named = [name for item in document.get("Statement", ()) for name in item["Principal"]["AWS"]]
     return sorted({name for name in named if name.strip("*")})
+
+
+def _foreign_resources(document: Mapping[str, Any], bucket: str) -> list[str]:
+    """List the resources that name another bucket, without a wildcard."""
+    return [
+        resource
+        for statement in document.get("Statement", ())
+        for resource in (*statement.get("Resource", ()), *statement.get("NotResource", ()))
+        if (named := re.match(r"arn:aws:s3:::([^/*?]+)(/|$)", resource)) and named[1] != bucket
+    ]
 
 
 def _ignores_deny(client: Client, bucket: str) -> bool:
