@@ -74,7 +74,8 @@ options:
     default: true
   access:
     description:
-      - Anonymous access to the bucket. It is shorthand for the whole O(policy), so it also removes a Deny.
+      - Anonymous access to the bucket. It is shorthand for the whole O(policy), so it also
+        removes a Deny.
       - V(private) allows nothing. V(public-objects) allows downloading objects by key.
         V(public-read) also allows listing. V(public-write) allows uploads and deletes. V(public)
         allows all of these.
