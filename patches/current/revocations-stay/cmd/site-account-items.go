@@ -80,11 +80,16 @@ func (l accountLedger) admits(item *madmin.SRIAMItem, file string, ours accountS
 		if change.IsRemove && len(change.Members) == 0 {
 			return !overtaken(ours.Created)
 		}
+		// Upstream's heal sends the status with all members. It never removes one, and dates the
+		// group anew when it receives a heal, so its time says nothing about a member.
+		healing := !change.IsRemove && change.Status != ""
 		if factOvertaken("status") {
 			change.Status = ""
 		}
 		named := len(change.Members)
-		change.Members = slices.DeleteFunc(change.Members, func(name string) bool { return factOvertaken(memberFact + name) })
+		change.Members = slices.DeleteFunc(change.Members, func(name string) bool {
+			return factOvertaken(memberFact+name) || healing && ours.Changed[memberFact+name].Gone
+		})
 		return !overtaken(ours.Removed) && (named == 0 || len(change.Members) > 0 || !change.IsRemove && change.Status != "")
 	case item.PolicyMapping != nil:
 		sent := slices.DeleteFunc(newMappedPolicy(item.PolicyMapping.Policy).toSlice(), func(name string) bool { return factOvertaken(attachedFact + name) })
