@@ -15,14 +15,16 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import deri
 from tests.support import ROOT
 from tests.support.collection.playbooks import MASTER, play
 
-# The mc commands from the guides. Omits `mc admin trace`, which never exits, and `mc cp`, whose
-# example needs a server with encryption.
+# The mc commands from the guides. Omits `mc admin trace`, which never exits, `mc cp`, whose
+# example needs a server with encryption, and `mc batch start`, which test_emergencies.py runs with its file.
 MC = sorted(
     {
         command
         for guide in [*ROOT.glob("docs/*.md"), *ROOT.glob("docs/reference/*.md")]
         for command in re.findall(r"(?:`|^ *|/usr/local/bin/)mc ([^`\n]+)", guide.read_text(), re.M)
-        if "oracle1" in command and "<" not in command and not re.match("admin trace|cp ", command)
+        if "oracle1" in command
+        and "<" not in command
+        and not re.match("admin trace|cp |batch start", command)
     }
 )
 

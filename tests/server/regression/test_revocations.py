@@ -237,6 +237,11 @@ def test_late_message_undoes_no_revocation(nodes: Nodes) -> None:
         for item in late_messages(revoked["token of bearer"]):
             body = json.dumps(item | sent).encode()
             must(nodes.request(1, "PUT", f"{ADMIN}/site-replication/peer/iam-item", body=body))
+        # The heal of an older site has a new time, but the old members.
+        group = {"group": "left", "members": ["in-left"], "groupStatus": "enabled"}
+        now = {"updatedAt": datetime.datetime.now(datetime.timezone.utc).isoformat()}
+        heal = json.dumps({"type": "group-info", "groupInfo": {"updateReq": group}} | now).encode()
+        must(nodes.request(1, "PUT", f"{ADMIN}/site-replication/peer/iam-item", body=heal))
         assert wrong([nodes], allowed, revoked) == []
         assert b"dropped" not in must(nodes.get(1, f"{ADMIN}/list-canned-policies")).body
         assert b"dissolved" not in must(nodes.get(1, f"{ADMIN}/groups")).body
@@ -267,6 +272,8 @@ def test_site_of_the_previous_release_brings_nothing_back_and_catches_up_with_it
         assert_settles([nodes, site], allowed, revoked)
         site.stop(1)
         nodes.restart(released("1.5.0"))
+        # A server drops the tokens that it loads before it knows the linked sites' signing key.
+        del allowed["later token"]
         assert_settles([nodes], allowed, revoked)
 
 

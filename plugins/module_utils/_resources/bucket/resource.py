@@ -109,7 +109,12 @@ def _versioning(written: Any) -> Any:
 
 
 def _policy(document: Mapping[str, Any]) -> dict[str, Any]:
-    return canonical.wanted_policy(document, principals=True)
+    policy = canonical.wanted_policy(document, principals=True)
+    for statement in policy.get("Statement", ()):
+        for name in statement["Principal"]["AWS"]:
+            if not name or "," in name:
+                raise NotPossible(f'Statement: Principal: {name!r} names nobody: write "*"')
+    return policy
 
 
 def _merge_tags(
