@@ -183,7 +183,7 @@ func (c *SiteReplicationSys) followSites(ctx context.Context) {
 
 // SRPeerAccounts - PUT /minio/admin/v3/site-replication/peer/accounts
 func (a adminAPIHandlers) SRPeerAccounts(w http.ResponseWriter, r *http.Request) {
-	ctx, c := r.Context(), globalSiteReplicationSys
+	ctx, c := r.Context(), &globalSiteReplicationSys
 	api, cred := validateAdminReq(ctx, w, r, policy.SiteReplicationOperationAction)
 	if api == nil {
 		return
