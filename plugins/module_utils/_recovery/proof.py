@@ -19,7 +19,7 @@ from .._operations.reading import WINDOW, damage, damaged, impatient
 from .._operations.versions import LISTED, Bucket, Tally, Version, served
 from .audit import Replicated
 from .conflicts import Copies
-from .retrieve import is_key
+from .replicas import is_key
 from .transfer import transfer
 
 

@@ -9,24 +9,29 @@ It needs only the account of the replication rule, and never writes to the repli
 from __future__ import annotations
 
 import itertools
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from .._api.errors import NotPossible, Rejected, Unreachable
+from .._api.client import Client
+from .._api.errors import NotPossible, Problem, Rejected, Unreachable
 from .._engine.progress import Lines, Pace
 from .._operations.reading import damage, impatient
-from .._operations.versions import Tally, Version, concurrently, joined, served, side_by_side
+from .._operations.versions import Tally, Version, concurrently, joined, served, side_by_side, some
+from .._resources.bucket.resource import BUCKET
 from . import pull
 from .conflicts import Copies
 from .expiry import Expiry
+from .replicas import copies_of, failure, has_path, is_key, replicated, to_read
+from .sites import Manifest
 from .transfer import transfer
 
 # A batch job looks at every key. It is worth that for one missing version in this many, or for
 # this many bytes.
 JOB_SHARE = 50
 JOB_BYTES = 1 << 30
+NAMED = 200
 
 
 class Loss(NamedTuple):
@@ -259,10 +264,6 @@ class Retrieval:
         return ""
 
 
-def is_key(path: str) -> bool:
-    return path[-1:] not in ("", "/")
-
-
 def _loss(ours: list[Version], theirs: list[Version]) -> Loss:
     listed = {item.id for item in ours}
     # Delete markers alone would hide nothing.
@@ -278,3 +279,104 @@ def _in_order(history: list[Version]) -> dict[str, Version]:
             later = f"{item.modified[:-1]}999{min(number, 999):03}Z"
             dated[item.id] = item._replace(modified=later) if number else item
     return dated
+
+
+def _chosen(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list[Copies]:
+    """Return the buckets of the path, once for each of their targets."""
+    path, targets = params["path"], replicated(client, manifest)
+    known = dict(targets)
+    names = sorted(name for name in known if path == "/" or name == path.partition("/")[0])
+    if not names:
+        raise NotPossible(
+            f"minio_retrieve_path is {path!r}; give BUCKET, BUCKET/PREFIX/, BUCKET/KEY, or / for "
+            f"all. The manifest replicates {', '.join(sorted(known))}"
+        )
+    if absent := set(names) - set(BUCKET.names(client)):
+        raise NotPossible(f"the bucket {min(absent)} does not exist; run configure.yml first")
+    return [copies_of(client, name, target, params) for name, target in targets if name in names]
+
+
+def _readable(buckets: list[Copies], path: str) -> tuple[list[Copies], list[str]]:
+    """Return the replicas that have the path, and the errors of those that cannot be read."""
+    found, errors = [], []
+    for copies in buckets:
+        try:
+            found += [copies] * has_path(copies.standby, path)
+        except Problem as problem:
+            errors.append(str(problem))
+    if not found and not errors:
+        raise NotPossible(
+            f"minio_retrieve_path names {path or 'all keys'!r}, but no replica has such a key. "
+            "End a prefix with a slash. A replica does not list a key whose metadata is damaged"
+        )
+    return found, errors
+
+
+def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
+    buckets, keep = _chosen(client, manifest, params), params["keep"]
+    path, lines = params["path"].partition("/")[2], Lines(params["progress_path"])
+    reads = to_read(params, {copies.primary.name for copies in buckets})
+    lines.tell("listing both sites")
+    buckets, errors = _readable(buckets, path)
+    for copies in () if client.is_read_only else buckets:
+        pull.remove_earlier(copies)
+    steps = [
+        Retrieval(
+            copies,
+            path,
+            path if is_key(path) else reads.get(copies.primary.name),
+            keep == "standby",
+            lines,
+        )
+        for copies in buckets
+    ]
+    plans = [step.plan() for step in steps]
+    if keep != "primary" and (count := sum(plan.replaced.count for plan in plans)):
+        replaced = [name for plan in plans for name in plan.replaced.names]
+        raise NotPossible(
+            f"the replica has a newer change of {some(replaced, count)}. "
+            "Nothing was changed. Set minio_recovery_keep to `standby` to make those current, or "
+            "to `primary` to leave these keys out. After a failed restore of them, choose `standby`"
+        )
+    result, filled = Result(), set()
+    for step, plan in zip(steps, plans):
+        name = step.copies.primary.name
+        # From here on, an older version on top is this run's own work.
+        step.overrides = not plan.replaced
+        try:
+            # Another replica of this bucket may have given the versions.
+            step.run(step.plan() if name in filled else plan, result)
+        except Problem as problem:
+            errors.append(f"{name} is unfinished: {problem}. Run retrieve.yml again")
+        filled.add(name)
+    report = _report(result, client.is_read_only)
+    if any(" is unfinished: " in error for error in errors):
+        report = []  # Only a finished bucket is counted.
+    if result.failed:
+        named = some(result.failed.names, result.failed.count, NAMED)
+        what = "have not" if report else "versions have not come back"
+        errors.append(f"These {result.failed.count} {what}: {named}")
+    if errors:
+        begun = bool(result.keys) and not client.is_read_only
+        raise failure(" ".join([*report, ". ".join(errors)]), begun)
+    if not (result.versions or result.left_out or result.expired):
+        report = ["This cluster has all these versions. rewind.yml makes an older one current."]
+        if any(step.read is None for step in steps):
+            report.append("They were listed, not read. minio_recovery_read=/ also finds damage.")
+    return {"versions": result.versions, "changes": result.keys.names, "report": report}
+
+
+def _report(result: Result, check: bool) -> list[str]:
+    report = [f"{result.versions} versions {'would come' if check else 'came'} back."]
+    if result.left_out:
+        report.append(f"{result.left_out} keys were left out, and serve what they served.")
+    if result.expired:
+        report.append(
+            f"Versions of {result.expired} keys have expired again. If you need them, set "
+            "`enabled: false` on the bucket's lifecycle rules, and repeat this before rewind.yml."
+        )
+    if result.hidden:
+        report.append(
+            f"{result.hidden} of their keys end with a delete marker. rewind.yml undoes a delete."
+        )
+    return report + result.notes

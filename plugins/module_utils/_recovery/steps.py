@@ -15,7 +15,7 @@ from .._engine.action import Step
 from .._engine.documents import from_json
 from .._engine.progress import Lines
 from .._manifest.manifest import read
-from . import backups, owners, readiness
+from . import backups, owners, readiness, retrieve
 from . import sites as shared
 from .audit import audit
 from .peer import Peer, other_site
@@ -145,7 +145,7 @@ def _failback(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
 
 STEPS = {"failover": _failover, "locate": _rebuild, "rebuild": _rebuild, "failback": _failback}
 # These need no administrator of the other site.
-BACKUP_STEPS = {"compare": backups.compare, "retrieve": backups.retrieve, "claim": owners.claim}
+BACKUP_STEPS = {"compare": backups.compare, "retrieve": retrieve.retrieve, "claim": owners.claim}
 
 
 def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> Peer | Replica:
