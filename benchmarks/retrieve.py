@@ -68,13 +68,18 @@ def step(backup: Backup, action: str) -> str:
 def mirror(backup: Backup) -> str:
     must(backup.cluster.put(1, "/mirror", b""))
     must(backup.cluster.set(1, "/mirror", "versioning", VERSIONING % b"Enabled"))
+    return mc(backup, "mirror", "mirror")
+
+
+def mc(backup: Backup, command: str, bucket: str) -> str:
+    """Measure a command of mc, from the backup to a bucket of the cluster."""
     hosts = {
         f"MC_HOST_{name}": nodes.url(1).replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
         for name, nodes in (("backup", backup.site), ("cluster", backup.cluster))
     }
     settings = {"PATH": os.environ["PATH"], "HOME": str(backup.site.directory), "MC_UPDATE": "off"}
     return measure(
-        [mc_binary(), "mirror", "--quiet", f"backup/{NAME}", "cluster/mirror"], settings | hosts
+        [mc_binary(), command, "--quiet", f"backup/{NAME}", f"cluster/{bucket}"], settings | hosts
     )
 
 
@@ -102,6 +107,7 @@ def main() -> None:
             fill(backup, count)
             print(f"| {count:,} | `retrieve.yml` | {step(backup, 'retrieve')} |", flush=True)
             print(f"| {count:,} | `compare.yml` | {step(backup, 'compare')} |", flush=True)
+            print(f"| {count:,} | `mc diff` | {mc(backup, 'diff', NAME)} |", flush=True)
             print(f"| {count:,} | `mc mirror` | {mirror(backup)} |", flush=True)
             for bucket in (NAME, "mirror"):
                 if (

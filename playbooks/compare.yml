@@ -1,5 +1,5 @@
 ---
-# Compare all that the manifest replicates with its replicas, and fail if they lack something (docs/replication.md).
+# Compare all that the manifest replicates with its replicas, and fail if they lack something. It only reads (docs/backup.md).
 - name: Compare the buckets with their replicas
   hosts: minio_server
   strategy: linear

@@ -20,7 +20,7 @@ options:
       - The step to run. V(locate) only checks that a rebuild has a source.
       - V(claim) records the cluster as the source of its replicas, unless they have another one.
     type: str
-    choices: [failover, locate, rebuild, failback, compare, retrieve, claim]
+    choices: [failover, locate, rebuild, failback, compare, repair, retrieve, claim]
     required: true
   cluster:
     description: Name of the primary's cluster.
@@ -65,6 +65,21 @@ options:
     type: str
     default: ""
     version_added: 1.5.0
+  damaged:
+    description: The path in which V(repair) replaces the replica's unreadable versions.
+    type: str
+    default: ""
+    version_added: 2.0.0
+  undone:
+    description: The path in which V(repair) puts the primary's state on top after an undo.
+    type: str
+    default: ""
+    version_added: 2.0.0
+  confirm:
+    description: The code of the list of keys that O(undone) selects. A single key needs none.
+    type: str
+    default: ""
+    version_added: 2.0.0
   hosts:
     description: Names and addresses of the primary's hosts, which no tunnel may use.
     type: list

@@ -280,6 +280,9 @@ benchmark minio_operations:
 failover minio_operations:
   - [minio_standby, {endpoint: "https://paris.example.com:9000"}, standby.standby, {endpoint: "https://paris.example.com:9000"}]
   - [minio_recovery_keep, both, standby.keep, both]
+  - [minio_resync_damaged, photos/, standby.damaged, photos/]
+  - [minio_resync_undone, photos/b, standby.undone, photos/b]
+  - [minio_resync_confirm, 2-keys-0a1b2c3d, standby.confirm, 2-keys-0a1b2c3d]
   - [minio_recovery_read, photos/, standby.read, photos/]
   - [minio_retrieve_path, photos/a, standby.path, photos/a]
 

@@ -160,8 +160,12 @@ class Model:
     def compare(self) -> None:
         """Follow the remedies that a failure names. It must fail only for a gap."""
         said = self.backup.step("compare")
-        if "minio_recovery_keep=primary" in said:
-            said = self.backup.step("compare", keep="primary")
+        if "minio_resync_damaged=" in said:
+            self.backup.step("repair", damaged="/")
+            said = self.backup.step("compare")
+        if "minio_resync_undone=" in said:
+            self.backup.undo("/")
+            said = self.backup.step("compare")
         if "resync.yml sends" in said:
             said = self.backup.resync() or self.backup.step("compare")
         if "are complete" not in said:

@@ -55,6 +55,12 @@ class Backup:
         result = execute("standby", account(self.cluster) | given, check)
         return result.get("msg") or " ".join(result["standby"]["report"])
 
+    def undo(self, path: str) -> str:
+        """Pass on the undos of a path, and accept their list."""
+        said = self.step("repair", undone=path)
+        code = re.search(r"minio_resync_confirm=(\S+)", said)
+        return self.step("repair", undone=path, confirm=code[1]) if code else said
+
     def put(self, key: str, body: bytes = b"good", **headers: str) -> str:
         version = must(self.cluster.put(1, f"/{NAME}/{key}", body, **headers)).version
         until("its copy", lambda: version in version_ids(self.site, f"/{NAME}"))

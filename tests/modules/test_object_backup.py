@@ -144,11 +144,13 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     )
     assert "End a prefix with a slash" in backup.step("retrieve", path=f"{NAME}/db")
     assert "db/undone (current" in backup.step("compare")
-    assert "all that the rules select" in backup.step("compare", keep="primary")
+    assert "1 repairs were made" in backup.undo(f"{NAME}/db/undone")
+    assert "all that the rules select" in backup.step("compare")
     assert backup.site.get(1, f"/{NAME}/db/undone").body == b"good"
 
     must(backup.site.put(1, f"/{NAME}/db/undone", b"during a failover"))
-    assert "db/undone (current" in backup.step("compare", keep="primary")
+    assert "0 repairs were made" in backup.undo(NAME)
+    assert "db/undone (current" in backup.step("compare")
 
     must(backup.site.delete(1, f"/{NAME}/db/undone", versionId=good))
     rule["enabled"] = False
@@ -172,10 +174,12 @@ def test_damaged_copy_fails_comparison_and_resync_until_it_is_repaired(
         rot(backup.site, key)
     assert re.search(f"cannot read 1 of 3 versions.*{NAME}/locked", backup.step("compare"))
     assert f"cannot read {NAME}/locked" in backup.resync()
-    assert "cannot read 1" in backup.step("compare", True, keep="primary")
+    assert f"1 repairs would be made. {NAME}/locked" in backup.step("repair", True, damaged="/")
+    assert "cannot read 1" in backup.step("compare")
     assert "minio_recovery_read is 'other'" in backup.step("compare", read="other")
     assert "no such key" in backup.step("compare", read=f"{NAME}/lock")
-    assert "1 versions were repaired" in backup.step("compare", read="/", keep="primary")
+    assert f"1 repairs were made. {NAME}/locked" in backup.step("repair", damaged="/")
+    assert re.search(f"have gaps.*2 read.*has no copy: {NAME}/gone", backup.step("compare"))
     got = backup.site.get(1, f"/{NAME}/locked")
     assert (got.body, got.headers["x-amz-object-lock-mode"]) == (body, "COMPLIANCE")
 
@@ -187,14 +191,14 @@ def test_damaged_small_copy_is_repaired(backup: Backup) -> None:
     file = backup.site.drive(1) / NAME / "small/xl.meta"
     file.write_bytes(file.read_bytes().replace(body[:8], b"bit rot!"))
     assert "cannot read 1 of 1" in backup.step("compare")
-    assert "1 versions were repaired" in backup.step("compare", keep="primary")
+    assert "1 repairs were made" in backup.step("repair", damaged=NAME)
     assert backup.site.get(1, f"/{NAME}/small").body == body
     must(backup.cluster.delete(1, f"/{NAME}/small"))
     versions = version_ids(backup.cluster, f"/{NAME}")
     until("the delete marker", lambda: version_ids(backup.site, f"/{NAME}") == versions)
     file.write_bytes(b"bit rot")
     assert "its metadata is damaged" in backup.step("compare")
-    assert "2 versions were repaired" in backup.step("compare", keep="primary")
+    assert "2 repairs were made" in backup.step("repair", damaged=f"{NAME}/small")
     assert version_ids(backup.site, f"/{NAME}") == versions
     assert backup.site.get(1, f"/{NAME}/small", versionId=versions[1]).body == body
 
@@ -208,9 +212,9 @@ def test_failed_repair_says_what_it_has_repaired_and_that_both_copies_are_damage
         backup.put(key, os.urandom(1 << 20))
         rot(backup.site, key)
     rot(backup.cluster, "both")
-    said = backup.step("compare", read="/", keep="primary")
+    said = backup.step("repair", damaged="/")
     assert re.search(
-        f"both .*copy is damaged, too.*upload the object again.*repaired: {NAME}/one", said
+        f"both .*copy is damaged, too.*upload the object again.*were made. {NAME}/one", said
     )
 
 
@@ -277,22 +281,6 @@ def test_restore_continues_past_damage_and_counts_what_has_arrived(
 
 
 @pytest.mark.nightly
-def test_repair_does_not_bury_a_version_that_the_cluster_lacks(backup: Backup) -> None:
-    backup.configure()
-    backup.put("key", b"old")
-    newest = backup.put("key", b"new")
-    must(backup.cluster.delete(1, f"/{NAME}/key", versionId=newest))
-    assert "run retrieve.yml" in backup.step("compare", read="/", keep="primary")
-    backup.lose_cluster()
-    backup.configure()
-    backup.step("retrieve", path="/")
-    # As after a restore that had no room for the newest version.
-    must(backup.cluster.delete(1, f"/{NAME}/key", versionId=newest))
-    assert "run retrieve.yml" in backup.step("compare", keep="primary")
-    assert backup.site.get(1, f"/{NAME}/key").body == b"new"
-
-
-@pytest.mark.nightly
 def test_versions_that_expire_again_are_not_counted(backup: Backup) -> None:
     backup.configure()
     for year in (2020, 2021):
@@ -329,7 +317,8 @@ def test_key_that_only_the_cluster_has_deleted_is_a_difference(backup: Backup) -
         backup.step("compare"),
     )
     assert backup.resync() == ""
-    assert "are complete" in backup.step("compare", keep="primary")
+    assert "2 repairs were made" in backup.undo("/")
+    assert "are complete" in backup.step("compare")
     assert backup.site.list(1, f"/{NAME}").all("Key") == []
 
 

@@ -31,7 +31,7 @@ def commands(page: str) -> list[str]:
     return [re.sub(r"playbooks/(\w+).yml", r"oracle1.minio.\1", line) for line in lines]
 
 
-INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, RETRIEVE = commands(GUIDE)
+INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, UNDO, RETRIEVE = commands(GUIDE)
 EMERGENCIES = (ROOT / "docs/emergencies.md").read_text()
 RECOVER = commands(EMERGENCIES.split("## The cluster is lost")[1].split("\n## ")[0])[:2]
 BACK_UP = commands(SETTINGS_GUIDE)[0]
@@ -137,7 +137,8 @@ def test_damaged_copy_is_found_and_repaired(folder):
     shard = "/mnt/minio/drive1/oracle1-backups/report.pdf/*/part.1"
     assert not ssh("backup1", "sh", "-c", f"truncate -s 1000 $(ls -S {shard} | head -1)").returncode
     assert "cannot read 1 of 2 versions" in run(folder, READ_ALL, passes=False)
-    assert "1 versions were repaired" in run(folder, REPAIR)
+    assert "1 repairs were made" in run(folder, REPAIR)
+    assert "No key of oracle1-backups/report.pdf was undone" in run(folder, UNDO)
 
 
 def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3):

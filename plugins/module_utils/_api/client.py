@@ -216,7 +216,8 @@ class Client:
 
         The server is told not to fetch a missing object from a replication target.
         """
-        sent = {**(headers or {}), NO_PROXY: "false"}
+        # A listing is never fetched there, and the header doubles its policy checks for each key.
+        sent = {**(headers or {}), **({NO_PROXY: "false"} if key else {})}
         path, reading = f"/{bucket}/{key}", method in READING
         return self._send(method, path, query, body, sent, attempt, reading=reading, raw=True)
 
@@ -277,6 +278,12 @@ class Client:
         other.region = self.region
         if "endpoint" not in changes:
             other._lock, other._sent, other._at = self._lock, self._sent, self._at
+        return other
+
+    def read_only(self) -> Client:
+        """Return a copy that refuses every write, as do the copies that `like` makes of it."""
+        other = self.like()
+        other._check_mode = True
         return other
 
     def probe(self) -> None:

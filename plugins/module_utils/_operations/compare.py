@@ -56,6 +56,9 @@ class Difference(NamedTuple):
     reason: str
     detail: str = ""
 
+    def __str__(self) -> str:
+        return f"{self.bucket}/{self.key} ({self.reason}: {self.detail})"
+
 
 @dataclass
 class Pair:
@@ -149,6 +152,8 @@ class Comparison:
 
     lines: Lines
     patience: float
+    # Receives every difference. `listed` has only the first ones.
+    notice: Callable[[Difference], None] = lambda _difference: None
     versions: int = 0
     counts: Counter[str] = field(default_factory=Counter)
     listed: list[Difference] = field(default_factory=list)
@@ -190,18 +195,24 @@ class Comparison:
     def _record(self, differences: list[Difference]) -> None:
         self.counts.update(item.reason for item in differences)
         self.listed += differences[: LISTED - len(self.listed)]
+        for difference in differences:
+            self.notice(difference)
 
     def _tell(self, pair: Pair) -> None:
         self.lines.tell(f"{self.versions} versions compared, now in {pair.source.name}")
+
+    @property
+    def summary(self) -> str:
+        counts = ", ".join(f"{reason}: {count}" for reason, count in sorted(self.counts.items()))
+        return f"the target differs ({counts})"
 
     @property
     def failure(self) -> str:
         """The differences as one sentence, or "" if there are none."""
         if not self.counts:
             return ""
-        counts = ", ".join(f"{reason}: {count}" for reason, count in sorted(self.counts.items()))
-        names = [f"{item.bucket}/{item.key} ({item.reason}: {item.detail})" for item in self.listed]
-        return f"the target differs ({counts}): {some(names, sum(self.counts.values()))}"
+        names = [str(item) for item in self.listed]
+        return f"{self.summary}: {some(names, sum(self.counts.values()))}"
 
 
 def connect(client: Client, target: Mapping[str, Any]) -> Client:

@@ -9,7 +9,9 @@ import heapq
 import time
 import zlib
 from collections.abc import Iterable, Iterator
+from enum import Enum, auto
 from functools import partial
+from typing import NamedTuple
 
 from .._api.errors import Rejected, Unreachable
 from .versions import Bucket, Version, concurrently
@@ -19,37 +21,81 @@ SAMPLE = 100
 WINDOW = 8 << 20
 
 
-def damage(bucket: Bucket, version: Version, window: int = 0) -> str:
-    """Say why a listed version cannot be read, or return "". Raises if the site does not answer.
+class Cause(Enum):
+    """Why a listed version cannot be read."""
+
+    DATA = auto()
+    SSE_C_DATA = auto()
+    KEY = auto()
+    # The server gives no SSE-C version without the client's key.
+    SSE_C = auto()
+    ARCHIVE = auto()
+    REFUSED = auto()
+    # The version has been removed since the listing.
+    GONE = auto()
+
+
+class Fault(NamedTuple):
+    cause: Cause
+    text: str
+
+
+def cause_of(error: Rejected) -> Cause:
+    if error.code.startswith("kms:") or "KMS" in error.reason:
+        return Cause.KEY
+    if error.code == "InvalidObjectState":
+        return Cause.ARCHIVE
+    if error.code == "InvalidRequest" and "Server Side Encryption" in error.reason:
+        return Cause.SSE_C
+    return Cause.DATA if error.status >= 500 or error.status == 404 else Cause.REFUSED
+
+
+def fault_of(bucket: Bucket, version: Version, window: int = 0) -> Fault | None:
+    """Download a version. Return None only if that worked. Raises if the site does not answer.
 
     window: read at most this many bytes.
     """
     start, end = 0, version.size
     if 0 < window < version.size:
-        start = _lot(version) % -(-version.size // window) * window
+        start = _lot(version, _today()) % -(-version.size // window) * window
         end = min(start + window, end)
     try:
-        if not end:
-            bucket.read("HEAD", version)
-        all(bucket.chunks(version, start, end))
+        for _chunk in bucket.chunks(version, start, end):
+            pass
     except Rejected as error:
-        # SSE-C needs the client's key, and an archive class needs a restore.
-        if error.status == 400 or error.code == "InvalidObjectState":
-            return ""
-        reason = str(error)
+        cause, text = cause_of(error), str(error)
     except Unreachable:
-        reason = "the server breaks off the download"
+        cause, text = Cause.DATA, "the server breaks off the download"
     else:
-        return ""
-    return reason if any(item.id == version.id for item in bucket.history(version.key)) else ""
+        return None
+    now = next((item for item in bucket.history(version.key, True) if item.id == version.id), None)
+    if now is None:
+        return Fault(Cause.GONE, "")
+    has_sse_c = now.labels and now.labels.customer_key
+    return Fault(Cause.SSE_C_DATA if has_sse_c and cause is Cause.DATA else cause, text)
 
 
-def damaged(
+def damage(bucket: Bucket, version: Version, window: int = 0) -> str:
+    """Say why a version that is still listed cannot be read, or return ""."""
+    fault = fault_of(bucket, version, window)
+    return fault.text if fault else ""
+
+
+def faults(
     bucket: Bucket, versions: Iterable[Version], window: int = 0
-) -> Iterator[tuple[Version, str]]:
-    """Yield each version with its damage, which is "" for a sound one."""
-    check = partial(damage, impatient(bucket), window=window)
+) -> Iterator[tuple[Version, Fault | None]]:
+    """Download the versions, and yield each with its fault."""
+    check = partial(fault_of, impatient(bucket), window=window)
     return concurrently(lambda version: (version, check(version)), versions)
+
+
+def has_lost_metadata(bucket: Bucket, version: Version) -> bool:
+    """For a key that the bucket does not list. A resync cannot write over its damaged file."""
+    try:
+        bucket.read("HEAD", version)
+    except Rejected as error:
+        return error.status >= 500
+    return False
 
 
 def impatient(bucket: Bucket) -> Bucket:
@@ -57,10 +103,13 @@ def impatient(bucket: Bucket) -> Bucket:
     return Bucket(bucket.client.like(retries=1), bucket.name)
 
 
-def _lot(version: Version) -> int:
+def _today() -> int:
+    return int(time.time() // 86400)
+
+
+def _lot(version: Version, day: int) -> int:
     """A number that changes daily, so that a second run finds the damage of the first."""
-    digest = zlib.crc32(f"{version.key}{version.id}".encode())
-    return hash((digest, int(time.time() // 86400)))
+    return hash((zlib.crc32(f"{version.key}{version.id}".encode()), day))
 
 
 class Sample:
@@ -68,12 +117,13 @@ class Sample:
 
     def __init__(self) -> None:
         self._heap: list[tuple[int, Version]] = []
+        self._day = _today()
 
     def offer(self, history: Iterable[Version]) -> None:
         for version in history:
             if not version.marker:
                 push = heapq.heappush if len(self._heap) < SAMPLE else heapq.heappushpop
-                push(self._heap, (_lot(version), version))
+                push(self._heap, (_lot(version, self._day), version))
 
     @property
     def versions(self) -> list[Version]:

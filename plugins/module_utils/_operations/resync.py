@@ -18,8 +18,8 @@ from .._resources.bucket.replication import read, targets
 from .._resources.site_replication import membership
 from .compare import ACCOUNT, Comparison, Pair, connect
 from .initial_sync import InitialSync
-from .reading import WINDOW, damaged
-from .versions import SHOWN, Bucket, Version, some
+from .reading import WINDOW, Cause, faults
+from .versions import SHOWN, Bucket, Tally, Version, some
 
 SPEC: dict[str, dict[str, Any]] = {
     "buckets": {"type": "list", "elements": "str", "default": []},
@@ -127,18 +127,25 @@ class Audit:
         # A replica may keep more than its source, and may encrypt differently.
         pair = Pair(source, target, (), ("extra", "etag"), partial(_is_sent, source, rules))
         result.add(pair)
-        # A resync skips a version that the target lists, even if the target cannot read it.
-        unreadable = [
-            f"{source.name}/{copy.key}"
-            for copy, reason in damaged(target, pair.sample.versions, WINDOW)
-            if reason and any(item.id == copy.id for item in source.history(copy.key))
-        ]
-        if unreadable and not result.failure:
-            return (
-                f"the target cannot read {some(unreadable, len(unreadable))}. No resync repairs "
-                "that: see docs/backup.md#repair-a-damaged-copy"
-            )
-        return result.failure
+        return result.failure or self._unreadable(pair)
+
+    def _unreadable(self, pair: Pair) -> str:
+        """A resync skips a version that the target lists, even if the target cannot read it."""
+        unreadable, unread = Tally(), Tally()
+        for copy, fault in faults(pair.target, pair.sample.versions, WINDOW):
+            if not fault or fault.cause is Cause.GONE:
+                continue
+            if any(item.id == copy.id for item in pair.source.history(copy.key)):
+                tally = unread if fault.cause in (Cause.ARCHIVE, Cause.SSE_C) else unreadable
+                tally.add(f"{pair.source.name}/{copy.key} ({fault.text})")
+        if unread:
+            self.warnings.append(f"These copies have arrived, but could not be read: {unread}")
+        if not unreadable:
+            return ""
+        return (
+            f"the target cannot read {unreadable}. A full resync does not repair that: "
+            "compare.yml names the remedy"
+        )
 
 
 def _id(entry: Mapping[str, Any]) -> tuple[str, str]:
@@ -285,14 +292,14 @@ def _resync(client: Client, params: Mapping[str, Any], lines: Lines) -> Step:
             # of a bucket that was created in the meantime.
             if any(entry["state"] not in ("completed", "none") for entry in now):
                 raise Problem(_progress(now), attempt="finish the resync")
-            faults = [
+            gaps = [
                 f"{entry['target']}: {fault}"
                 for entry in now
                 if _id(entry) not in done and (fault := audit.fault(entry))
             ]
-            if faults:
+            if gaps:
                 raise Problem(
-                    f"{some(faults, len(faults))}. The source's log has the cause: remove it, "
+                    f"{some(gaps, len(gaps))}. The source's log has the cause: remove it, "
                     "and resync again",
                     attempt="finish the resync",
                 )

@@ -29,6 +29,7 @@ WORKERS = 8
 LISTED = 1000
 SHOWN = 5
 USER_METADATA = re.compile(rb"<[Xx]-(?i:amz|minio)-[Mm]eta-[^>]*>[^<]*</[^>]*>")
+OWNER = re.compile(rb"<Owner><ID>\w*</ID><DisplayName>\w*</DisplayName></Owner>")
 
 
 class Labels(NamedTuple):
@@ -38,10 +39,11 @@ class Labels(NamedTuple):
     retained_until: str
     hold: bool
     customer_key: bool
+    mode: str = ""
 
     @property
     def lock(self) -> str:
-        parts = [f"retention until {self.retained_until}"] * bool(self.retained_until)
+        parts = [f"{self.mode} until {self.retained_until}"] * bool(self.retained_until)
         return " and ".join(parts + ["legal hold"] * self.hold) or "no lock"
 
 
@@ -106,6 +108,8 @@ class Bucket:
         answer = self.client.object("GET", self.name, "", sent, attempt=attempt)
         if "metadata" in query:  # The names of user metadata need not be valid in XML.
             answer = replace(answer, body=USER_METADATA.sub(b"", answer.body))
+        if owner := OWNER.search(answer.body):  # It is a quarter of the elements, and never needed.
+            answer = replace(answer, body=answer.body.replace(owner[0], b""))
         root = answer.xml("ListVersionsResult")
         page = [_version(item) for item in root if item.tag in ("Version", "DeleteMarker")]
         if root.findtext("IsTruncated") != "true":
@@ -207,6 +211,8 @@ class Bucket:
 
     def chunks(self, version: Version, start: int, end: int) -> Iterator[bytes]:
         """Download the bytes from `start` up to `end`."""
+        if not version.size:  # It has no range, but its read can fail, too.
+            yield self.read("GET", version).body
         for first in range(start, end, CHUNK):
             span = f"bytes={first}-{min(first + CHUNK, end) - 1}"
             yield self.read("GET", version, range=span).body
@@ -221,14 +227,16 @@ def side_by_side(
 ) -> Iterator[tuple[list[Version], list[Version]]]:
     """Yield both histories of each key that either bucket has."""
     source, target = one.histories(prefix, status), other.histories(prefix, status)
-    left, right = next(source, []), next(target, [])
+    with ThreadPoolExecutor(1) as pool:  # Both servers begin at once.
+        first = pool.submit(lambda: next(target, []))
+        left, right = next(source, []), first.result()
     while left or right:
-        key = min(history[0].key for history in (left, right) if history)
-        ours, theirs = [], []
-        if left and left[0].key == key:
-            ours, left = left, next(source, [])
-        if right and right[0].key == key:
-            theirs, right = right, next(target, [])
+        ours = left if left and (not right or left[0].key <= right[0].key) else []
+        theirs = right if right and (not left or right[0].key <= left[0].key) else []
+        if ours:
+            left = next(source, [])
+        if theirs:
+            right = next(target, [])
         yield ours, theirs
 
 
@@ -247,7 +255,8 @@ def joined(one: list[Version], other: list[Version]) -> list[Version]:
 
 def _once(history: Iterable[Version]) -> list[Version]:
     """If a page's last version is deleted, the next page repeats the key's newer versions."""
-    return list({version.id: version for version in history}.values())
+    listed = list(history)
+    return listed if len(listed) < 2 else list({item.id: item for item in listed}.values())
 
 
 def _version(item: Element) -> Version:
@@ -271,6 +280,7 @@ def _labels(item: Element, metadata: Element) -> Labels:
         values.get("x-amz-object-lock-retain-until-date", "")[:19],
         values.get("x-amz-object-lock-legal-hold") == "ON",
         "x-amz-server-side-encryption-customer-algorithm" in values,
+        values.get("x-amz-object-lock-mode", "").upper(),
     )
 
 

@@ -11,14 +11,18 @@ from urllib.parse import urlsplit
 
 from .._engine.progress import Lines
 from .._operations.compare import Comparison, Difference, Pair
+from .._operations.key_list import KeyList
 from .._operations.resync import rules_for, selected
 from .._operations.versions import Version, joined, served
 from .conflicts import Copies
 from .expiry import Expiry
 
 REMEDIES = {
-    "current": "if this cluster has lost the newer version, run retrieve.yml; after an undo, "
-    "compare.yml with minio_recovery_keep=primary; after writes on the replica, rebuild.yml",
+    "current": "if this cluster has lost a key's newer version, run retrieve.yml for that key; if "
+    "you have undone it on purpose, resync.yml with minio_resync_undone=BUCKET/KEY; after writes "
+    "on the replica, rebuild.yml",
+    "locks": "resync.yml sends the locks again. A backup site with an older build can keep a "
+    "weaker mode, so update that site first",
     "null": "a replica keeps its first null version of a key, so copy such an object onto itself, "
     "and delete its null version",
     "unreadable": "retrieve.yml replaces a key that this cluster cannot read",
@@ -53,6 +57,12 @@ class Replicated(Pair):
         holder = self.target if any(item.id == below.id for item in theirs) else self.source
         return self._our_expiry.hides(below, holder) and not self.source.status(marker)
 
+    def is_removed(self, version: Version, ours: list[Version], theirs: list[Version]) -> bool:
+        """Whether the replica's lifecycle rules explain why it lacks this version."""
+        return version != ours[0] and self._their_expiry.removes(
+            version, joined(ours, theirs), self.source
+        )
+
     def differences(self, ours: list[Version], theirs: list[Version]) -> list[Difference]:
         found = super().differences(ours, theirs)
         missing = {item.version_id for item in found if item.reason == "missing"}
@@ -63,11 +73,7 @@ class Replicated(Pair):
             if item.marker
             and item.id in missing
             and (not theirs or item.id == "null" or self.has_expired(item, ours, theirs))
-        } | {
-            older.id
-            for newer, older in zip(ours, ours[1:])
-            if older.id in missing and self._their_expiry.removes_below(newer)
-        }
+        } | {item.id for item in ours if item.id in missing and self.is_removed(item, ours, theirs)}
         found = [
             item for item in found if item.reason != "missing" or item.version_id not in spared
         ]
@@ -96,22 +102,24 @@ def compare_all(
     pairs: Iterable[Replicated], lines: Lines, patience: float
 ) -> tuple[int, list[str]]:
     """Return the number of the primary's versions, and what is wrong with their replicas."""
-    result, problems = Comparison(lines, patience), []
+    keys, remedies, problems = KeyList("differences"), set(), []
+
+    def notice(item: Difference) -> None:
+        keys.add(str(item))
+        is_null = item.version_id == "null" and item.reason in ("size", "content")
+        kind = "null" if is_null else item.reason
+        remedies.add(REMEDIES.get(kind, "resync.yml sends the objects again"))
+
+    result = Comparison(lines, patience, notice)
     for pair in pairs:
         name, url = pair.source.name, pair.target.client.connection.endpoint[0]
         if not pair.rules:
             problems.append(f"{name} has no rule that replicates to {url}; run configure.yml")
         problems += [paused(name, rule) for rule in pair.rules if not rule["enabled"]]
         result.add(pair)
-    if result.counts:
-        kinds = {
-            "null"
-            if item.version_id == "null" and item.reason in ("size", "content")
-            else item.reason
-            for item in result.listed
-        }
-        remedies = {REMEDIES.get(kind, "resync.yml sends the objects again") for kind in kinds}
-        problems.append(f"{result.failure}. Remedy: {'; '.join(sorted(remedies))}")
+    if keys:
+        listed = "; ".join(keys.close())
+        problems.append(f"{result.summary}: {listed}. Remedy: {'; '.join(sorted(remedies))}")
     return result.versions, problems
 
 

@@ -82,9 +82,10 @@ class Copies:
     primary: Bucket
     standby: Bucket
 
-    def conflicts(self, lines: Lines) -> Iterator[Conflict]:
+    def conflicts(self, lines: Lines, prefix: str = "") -> Iterator[Conflict]:
         def differing() -> Iterator[str]:
-            for number, (ours, theirs) in enumerate(side_by_side(self.primary, self.standby)):
+            both = side_by_side(self.primary, self.standby, prefix)
+            for number, (ours, theirs) in enumerate(both):
                 lines.tell(f"{number} keys of {self.primary.name} read on both sites")
                 # A key that the standby lacks stays: the standby may have lost or expired it.
                 # A key that is older than the primary's bucket was lost with it, and comes back.

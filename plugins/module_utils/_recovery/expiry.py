@@ -36,13 +36,18 @@ class Expiry:
         """Whether a rule can expire some version of the key."""
         return any("Expiration" in part.tag for rule in self._for(key) for part in rule)
 
-    def removes_below(self, successor: Version) -> bool:
-        """Whether the noncurrent version below this one is due."""
-        ages = (
-            rule.findtext("NoncurrentVersionExpiration/NoncurrentDays")
-            for rule in self._for(successor.key)
-        )
-        return any(days and successor.modified < _ago(int(days)) for days in ages)
+    def removes(self, version: Version, history: list[Version], holder: Bucket) -> bool:
+        """Whether a version of this history is noncurrent and due. `holder` has its tags."""
+        position = [item.id for item in history].index(version.id)
+        for rule in self._for(version.key) if position else ():
+            days, newer = (
+                int(rule.findtext(f"NoncurrentVersionExpiration/{name}") or 0)
+                for name in ("NoncurrentDays", "NewerNoncurrentVersions")
+            )
+            is_due = position > newer and history[position - 1].modified < _ago(days)
+            if (days or newer) and is_due and _selects(rule, version, holder):
+                return True
+        return False
 
     def hides(self, version: Version, holder: Bucket) -> bool:
         """Whether the version would expire if it were current. `holder` has it, and its tags."""
@@ -50,12 +55,18 @@ class Expiry:
             days, date = rule.findtext("Expiration/Days"), rule.findtext("Expiration/Date")
             if not (days and version.modified < _ago(int(days)) or date and date < _ago(0)):
                 continue
-            above = int(rule.findtext(".//ObjectSizeGreaterThan") or 0) or -1
-            below = int(rule.findtext(".//ObjectSizeLessThan") or 0) or version.size + 1
-            tags = {(tag.findtext("Key"), tag.findtext("Value")) for tag in rule.iter("Tag")}
-            if above < version.size < below and (not tags or tags <= holder.tags(version).items()):
+            if _selects(rule, version, holder):
                 return True
         return False
+
+
+def _selects(rule: Element, version: Version, holder: Bucket) -> bool:
+    above = int(rule.findtext(".//ObjectSizeGreaterThan") or 0) or -1
+    below = int(rule.findtext(".//ObjectSizeLessThan") or 0) or version.size + 1
+    tags = {(tag.findtext("Key"), tag.findtext("Value")) for tag in rule.iter("Tag")}
+    return above < version.size < below and (
+        not tags or not version.marker and tags <= holder.tags(version).items()
+    )
 
 
 def _ago(days: int) -> str:

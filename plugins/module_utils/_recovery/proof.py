@@ -5,22 +5,48 @@
 
 from __future__ import annotations
 
+import contextlib
 import itertools
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from datetime import datetime, timezone
 from functools import cached_property
 from typing import Any
 from urllib.parse import parse_qsl
 
-from .._api.errors import NotPossible, Rejected, Unreachable
+from .._api.errors import Problem, Rejected
 from .._engine.progress import Lines
 from .._operations.compare import Difference
-from .._operations.reading import WINDOW, damage, damaged, impatient
-from .._operations.versions import LISTED, Bucket, Tally, Version, served
+from .._operations.reading import (
+    WINDOW,
+    Cause,
+    Fault,
+    cause_of,
+    damage,
+    faults,
+    has_lost_metadata,
+    impatient,
+)
+from .._operations.versions import LISTED, Bucket, Labels, Tally, Version, served
 from .audit import Replicated
 from .conflicts import Copies
 from .replicas import is_key
-from .transfer import transfer
+
+LOST_METADATA = Fault(Cause.DATA, "its metadata is damaged")
+REMEDIES = {
+    Cause.DATA: "run resync.yml with minio_resync_damaged=/, or with a shorter path",
+    Cause.SSE_C_DATA: "a copy with SSE-C cannot be replaced. Delete that version as the replica's "
+    "administrator, and run resync.yml. If it is locked, upload the object again",
+    Cause.KEY: "the data is not damaged, but that site cannot decrypt it. Give the site its former "
+    "encryption key (its vault, or its KMS). If the key is lost, install the site again with "
+    "empty drives, and run resync.yml",
+    Cause.SSE_C: "these versions have SSE-C, and the replica's build cannot give them back. "
+    "Update that site",
+    Cause.ARCHIVE: "restore them from their archive class on the replica",
+    Cause.REFUSED: "the replica refuses the download. Check the policy of the rule's account, "
+    "and that site's log",
+}
 
 
 @dataclass
@@ -28,16 +54,37 @@ class Findings:
     """The keys of all buckets that a restore would not give back as they are."""
 
     unversioned: Tally = field(default_factory=Tally)
-    unreadable: Tally = field(default_factory=Tally)
-    # These do not fail a comparison.
+    unreadable: dict[Cause, Tally] = field(default_factory=lambda: defaultdict(Tally))
+    # These do not fail a comparison, but the replica is not complete.
+    outlived: Tally = field(default_factory=Tally)
+    archived: Tally = field(default_factory=Tally)
+    beyond_repair: Tally = field(default_factory=Tally)
     left_out: Tally = field(default_factory=Tally)
+    # The replica has more than the cluster.
     extra: Tally = field(default_factory=Tally)
     folders: Tally = field(default_factory=Tally)
     expired: Tally = field(default_factory=Tally)
-    sealed: Tally = field(default_factory=Tally)
-    beyond_repair: Tally = field(default_factory=Tally)
-    repaired: Tally = field(default_factory=Tally)
+    tried: int = 0
     read: int = 0
+
+
+@contextlib.contextmanager
+def explaining_keys() -> Iterator[None]:
+    """Add the remedy if a site cannot even list, because it cannot decrypt the ETags of SSE-S3."""
+    try:
+        yield
+    except Rejected as error:
+        if cause_of(error) is not Cause.KEY:
+            raise
+        raise Problem(f"{error}. Remedy: {REMEDIES[Cause.KEY]}") from None
+
+
+def is_weaker(theirs: Labels, ours: Labels) -> bool:
+    """A replica's lock may be stricter or longer, because a backup site shortens none."""
+    if ours.hold > theirs.hold or ours.retained_until > theirs.retained_until:
+        return True
+    in_force = ours.retained_until > datetime.now(timezone.utc).isoformat()
+    return in_force and ours.mode == "COMPLIANCE" != theirs.mode
 
 
 class Restorable(Replicated):
@@ -56,11 +103,10 @@ class Restorable(Replicated):
 
     def is_suspect(self, ours: list[Version], theirs: list[Version]) -> bool:
         if not ours and served(theirs):
-            is_folder = theirs[0].key.endswith("/") and not theirs[0].size
-            tally = self._findings.folders if is_folder else self._findings.extra
-            tally.add(self._name(theirs[0]))
-        if any(item.labels and item.labels.customer_key for item in ours):
-            self._findings.sealed.add(self._name(ours[0]))
+            newest, found = theirs[0], self._findings
+            tally = found.folders if newest.key.endswith("/") and not newest.size else found.extra
+            tally = found.expired if self._our_expiry.hides(newest, self.target) else tally
+            tally.add(self._name(newest))
         differs = super().is_suspect(ours, theirs)
         return differs or [item.labels for item in ours] != [item.labels for item in theirs]
 
@@ -69,8 +115,7 @@ class Restorable(Replicated):
         ours, theirs = version.labels, copy.labels
         if ours and theirs:
             yield "tags", dict(parse_qsl(ours.tags, True)), dict(parse_qsl(theirs.tags, True))
-            # A backup site keeps a lock that the source has shortened.
-            if ours.hold > theirs.hold or ours.retained_until > theirs.retained_until:
+            if is_weaker(theirs, ours):
                 yield "locks", ours.lock, theirs.lock
 
     def _judge(self, version: Version, copy: Version | None) -> tuple[str, str]:
@@ -80,27 +125,22 @@ class Restorable(Replicated):
             return "", ""
         return reason, detail
 
-    def _has_lost_metadata(self, version: Version) -> bool:
-        """A listing omits such a key, and a resync cannot write it."""
-        if next(self._probes) > LISTED:  # A new replica lacks millions of keys.
-            return False
-        try:
-            self._impatient.read("HEAD", version)
-        except Rejected as error:
-            return error.status >= 500
-        return False
-
     @cached_property
     def _impatient(self) -> Bucket:
         return impatient(self.target)
 
     def differences(self, ours: list[Version], theirs: list[Version]) -> list[Difference]:
         found = super().differences(ours, theirs)
-        if found and not theirs and self._has_lost_metadata(ours[0]):
+        # A new replica lacks millions of keys, so only the first ones are probed.
+        probes = found and not theirs and next(self._probes) <= LISTED
+        if probes and has_lost_metadata(self._impatient, ours[0]):
             self._unlisted[ours[0].key] = [item for item in ours if self.is_due(item)]
             return []
-        if found or not ours or served(ours) == served(theirs):
+        if found or not ours:
             return found
+        self._note_outlived(ours, theirs)
+        if served(ours) == served(theirs):
+            return []
         newest = ours[0]
         if self.has_expired(newest, ours, theirs):
             self._findings.expired.add(self._name(newest))
@@ -114,9 +154,17 @@ class Restorable(Replicated):
         tally.add(self._name(newest))
         return []
 
-    def read(self, path: str | None, repair: bool, lines: Lines) -> None:
+    def _note_outlived(self, ours: list[Version], theirs: list[Version]) -> None:
+        """Name the versions that have expired on the replica, and that the cluster keeps."""
+        copied = {item.id for item in theirs}
+        for item in ours:
+            if item.marker or item.id in copied or not self.is_removed(item, ours, theirs):
+                continue
+            if not self._our_expiry.removes(item, ours, self.source) and self.is_due(item):
+                self._findings.outlived.add(f"{self._name(item)} (version {item.id})")
+
+    def read(self, path: str | None, lines: Lines) -> None:
         """Download the replica's sample, and all of `path`: "", a prefix with a slash, or a key."""
-        findings = self._findings
 
         def chosen(key: str) -> bool:
             return path is not None and (key == path if is_key(path) else key.startswith(path))
@@ -129,32 +177,25 @@ class Restorable(Replicated):
         listed = (one for history in histories for one in history if not one.marker)
         whole = itertools.chain(suspects.values(), (one for one in listed if chosen(one.key)))
         for versions, window in ((sample, WINDOW), (whole, 0)):
-            for version, reason in damaged(self.target, versions, window):
-                findings.read += 1
-                lines.tell(f"{findings.read} versions read, now in {self.source.name}")
-                if reason:
-                    self._record(version, reason, repair)
-        for history in self._unlisted.values():
-            # Only data replaces the damaged file, so delete markers come last.
-            for version in sorted(history, key=lambda item: item.marker):
-                findings.read += 1
-                self._record(version, "its metadata is damaged", repair)
+            for version, fault in faults(self.target, versions, window):
+                self._record(version, fault)
+                lines.tell(f"{self._findings.read} versions read, now in {self.source.name}")
+        for version in itertools.chain(*self._unlisted.values()):
+            self._record(version, LOST_METADATA)
 
-    def _record(self, copy: Version, reason: str, repair: bool) -> None:
-        name = f"{self._name(copy)} (version {copy.id})"
-        version = next((one for one in self.source.history(copy.key) if one.id == copy.id), None)
-        if version is None:
-            self._findings.beyond_repair.add(name)
+    def _record(self, copy: Version, fault: Fault | None) -> None:
+        found = self._findings
+        if fault and fault.cause is Cause.GONE:
             return
-        if repair:
-            try:
-                transfer(impatient(self.source), self.target, version, True)
-                reason = "" if copy.marker else damage(self.target, copy)
-            except (NotPossible, Rejected, Unreachable) as problem:
-                reason = f"its repair has failed: {problem}"
-                if own := damage(impatient(self.source), version):
-                    reason = f"this cluster's copy is damaged, too: {own}"
-        if reason:
-            self._findings.unreadable.add(f"{name}: {reason}")
+        found.tried += 1
+        if fault is None:
+            found.read += 1
+            return
+        name = f"{self._name(copy)} (version {copy.id})"
+        is_rot = fault.cause in (Cause.DATA, Cause.SSE_C_DATA)
+        if fault.cause is Cause.ARCHIVE:
+            found.archived.add(name)
+        elif is_rot and all(one.id != copy.id for one in self.source.history(copy.key)):
+            found.beyond_repair.add(name)
         else:
-            self._findings.repaired.add(name)
+            found.unreadable[fault.cause].add(f"{name}: {fault.text}")

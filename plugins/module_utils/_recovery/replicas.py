@@ -47,13 +47,17 @@ def copies_of(
 
 
 def to_read(params: Mapping[str, Any], known: Collection[str]) -> dict[str, str]:
-    """Return the path that minio_recovery_read selects in each bucket."""
-    name, _slash, path = params["read"].partition("/")
-    if params["read"] == "/":
+    return paths_of("minio_recovery_read", params["read"], known)
+
+
+def paths_of(variable: str, value: str, known: Collection[str]) -> dict[str, str]:
+    """Return the path that a variable selects in each bucket."""
+    name, _slash, path = value.partition("/")
+    if value == "/":
         return dict.fromkeys(known, "")
-    if params["read"] and name not in known:
+    if value and name not in known:
         raise NotPossible(
-            f"minio_recovery_read is {params['read']!r}; give BUCKET, BUCKET/PREFIX/, BUCKET/KEY, "
+            f"{variable} is {value!r}; give BUCKET, BUCKET/PREFIX/, BUCKET/KEY, "
             f"or / for all. The buckets are {', '.join(sorted(known))}"
         )
     return {name: path} if name else {}

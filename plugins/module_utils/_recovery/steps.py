@@ -15,7 +15,7 @@ from .._engine.action import Step
 from .._engine.documents import from_json
 from .._engine.progress import Lines
 from .._manifest.manifest import read
-from . import backups, owners, readiness, retrieve
+from . import backups, owners, readiness, repair, retrieve
 from . import sites as shared
 from .audit import audit
 from .peer import Peer, other_site
@@ -25,7 +25,10 @@ from .sites import Manifest, Sites, buckets, deployment, desired, filled, presen
 SPEC: dict[str, dict[str, Any]] = {
     "action": {
         "type": "str",
-        "choices": ["failover", "locate", "rebuild", "failback", "compare", "retrieve", "claim"],
+        "choices": [
+            *("failover", "locate", "rebuild", "failback"),
+            *("compare", "repair", "retrieve", "claim"),
+        ],
         "required": True,
     },
     "cluster": {"type": "str", "required": True},
@@ -45,6 +48,9 @@ SPEC: dict[str, dict[str, Any]] = {
     "keep": {"type": "str", "choices": ["primary", "standby", "both"]},
     "path": {"type": "str", "default": ""},
     "read": {"type": "str", "default": ""},
+    "damaged": {"type": "str", "default": ""},
+    "undone": {"type": "str", "default": ""},
+    "confirm": {"type": "str", "default": ""},
     "hosts": {"type": "list", "elements": "str", "default": []},
     "wait_timeout": {"type": "int", "default": 3600},
     "progress_path": {"type": "path"},
@@ -145,7 +151,12 @@ def _failback(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
 
 STEPS = {"failover": _failover, "locate": _rebuild, "rebuild": _rebuild, "failback": _failback}
 # These need no administrator of the other site.
-BACKUP_STEPS = {"compare": backups.compare, "retrieve": retrieve.retrieve, "claim": owners.claim}
+BACKUP_STEPS = {
+    "compare": backups.compare,
+    "repair": repair.repair,
+    "retrieve": retrieve.retrieve,
+    "claim": owners.claim,
+}
 
 
 def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> Peer | Replica:

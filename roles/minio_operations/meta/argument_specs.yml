@@ -35,6 +35,25 @@ argument_specs:
         type: list
         elements: str
         default: []
+      minio_resync_damaged:
+        description: >-
+          Instead of a full resync, read this path on the replica, and replace its unreadable versions with the cluster's.
+          V(BUCKET), V(BUCKET/PREFIX/), V(BUCKET/KEY), or V(/) for all replicated buckets.
+        type: str
+        default: ""
+        version_added: 2.0.0
+      minio_resync_undone:
+        description: >-
+          Instead of a full resync, put the cluster's state on top on both sites after C(mc undo) in this path.
+          V(BUCKET/KEY), or with O(minio_resync_confirm) also V(BUCKET), V(BUCKET/PREFIX/) or V(/).
+        type: str
+        default: ""
+        version_added: 2.0.0
+      minio_resync_confirm:
+        description: The code with which C(resync.yml) has listed the keys of O(minio_resync_undone). It is valid only for that list.
+        type: str
+        default: ""
+        version_added: 2.0.0
       minio_rewind_bucket:
         description: The versioned bucket that C(rewind.yml) restores.
         type: str

@@ -4,7 +4,8 @@ minio_configure_manifest:
     # One entry for each bucket. Object lock lets it receive the locks of the cluster's objects.
     - name: oracle1-backups
       object_lock: true
-      lifecycle: [{id: old-versions, noncurrent_expire_days: 90}]
+      # Keep at least what the cluster's rule keeps.
+      lifecycle: [{id: old-versions, noncurrent_expire_days: 90, noncurrent_expire_newer_versions: 3}]
     # Records which cluster replicates into each bucket, so that a second one is rejected.
     - {name: oracle1-sources, versioning: enabled}
 

@@ -53,9 +53,13 @@ __minio_awx_templates:
       - {variable: minio_backup_restore_confirm, question: "To confirm, what is the cluster's name?"}
   - name: Resync
     playbook: resync
-    about: Copy all objects again to a replica that has lost data.
+    dry_run: true
+    about: Copy all objects again to a replica that has lost data, or repair some keys.
     survey:
       - {variable: minio_resync_buckets, question: "Which buckets? Empty for all.", default: ""}
+      - {variable: minio_resync_damaged, question: "Or replace unreadable copies in which bucket, bucket/prefix/ or bucket/key?", default: ""}
+      - {variable: minio_resync_undone, question: "Or pass on an undo in which bucket, bucket/prefix/ or bucket/key?", default: ""}
+      - {variable: minio_resync_confirm, question: "Only if an earlier job has listed the undone keys: its code?", default: ""}
   - name: Benchmark
     playbook: benchmark
     about: Measure drives, network and S3. Requests wait for ten seconds.
@@ -69,7 +73,7 @@ __minio_awx_templates:
       - {variable: minio_retrieve_path, question: "Which bucket, bucket/prefix/ or bucket/key?"}
       - &keep {variable: minio_recovery_keep, question: "Only if an earlier job has asked: keep primary, standby or both?", default: ""}
       - &read {variable: minio_recovery_read, question: "Read which bucket, bucket/prefix/ or bucket/key in full? / is all.", default: ""}
-  - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*keep, *read]}
+  - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*read]}
   - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true, survey: [*keep]}
   - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site.", survey: [*keep]}
   - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover.", survey: [*keep]}

@@ -15,6 +15,9 @@ __minio_operations_names: "{{ query('ansible.builtin.varnames', '^minio_configur
 __minio_operations_parts: "{{ dict(__minio_operations_names | zip(query('ansible.builtin.vars', *__minio_operations_names))) }}"
 __minio_operations_manifest: "{{ __minio_operations_parts | combine(__minio_manifest_file) | oracle1.minio.manifest }}"
 
+# Whether resync.yml makes a repair instead of a full resync.
+__minio_resync_repairs: "{{ [minio_resync_damaged, minio_resync_undone, minio_resync_confirm] | reject('eq', '') | list | length > 0 }}"
+
 # The accounts that the manifest has for replication targets and other sites.
 __minio_resync_rules: "{{ __minio_operations_manifest.buckets | default([]) | map(attribute='replication', default=[]) | flatten }}"
 __minio_resync_sites: "{{ __minio_operations_manifest.site_replication | default([]) | map(attribute='sites', default=[]) | flatten }}"
