@@ -86,26 +86,12 @@ func mayFanOut(r *http.Request, form http.Header, cred auth.Credentials, bucket 
 // checkEnforceable rejects a new bucket policy that would not work as on AWS.
 func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 	var document struct {
-		Statement []struct {
-			Effect    policy.Effect
-			Principal any
-			Condition map[string]map[string]any
-		}
+		Statement []struct{ Principal any }
 	}
 	_ = json.Unmarshal(text, &document)
 	for _, one := range document.Statement {
 		if kinds, _ := one.Principal.(map[string]any); len(kinds) > 1 {
 			return policy.Errorf("only the Principal * is supported")
-		}
-		for operator, keys := range one.Condition {
-			// The server negates a whole set instead of each value, and these comparisons are false for a missing key.
-			delete(keys, string(condition.AWSCurrentTime))
-			delete(keys, string(condition.AWSEpochTime))
-			differs := strings.Contains(operator, ":") && strings.Contains(operator, "Not") ||
-				len(keys) > 0 && (operator == "NumericNotEquals" || operator == "DateNotEquals")
-			if differs && one.Effect == policy.Deny {
-				return policy.Errorf("%s is not supported in a Deny", operator)
-			}
 		}
 	}
 	for _, one := range parsed.Statements {
@@ -124,6 +110,32 @@ func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 			}
 			if !reads {
 				return policy.Errorf("s3:ExistingObjectTag in a Deny is supported only for actions that read an object")
+			}
+		}
+	}
+	return nil
+}
+
+// checkNegations rejects the operators that the server evaluates otherwise than AWS. Stored policies keep their meaning.
+func checkNegations(text []byte) error {
+	var document struct {
+		Statement []struct {
+			Effect    policy.Effect
+			Condition map[string]map[string]any
+		}
+	}
+	_ = json.Unmarshal(text, &document)
+	for _, one := range document.Statement {
+		for operator, keys := range one.Condition {
+			// The server negates the result for the whole set instead of each value.
+			if _, plain, qualified := strings.Cut(operator, ":"); qualified && strings.Contains(plain, "Not") {
+				return policy.Errorf("%s is not supported: write %s for 'no value matches'", operator, plain)
+			}
+			// These comparisons are false for a missing key.
+			delete(keys, string(condition.AWSCurrentTime))
+			delete(keys, string(condition.AWSEpochTime))
+			if one.Effect == policy.Deny && len(keys) > 0 && (operator == "NumericNotEquals" || operator == "DateNotEquals") {
+				return policy.Errorf("%s is not supported in a Deny", operator)
 			}
 		}
 	}

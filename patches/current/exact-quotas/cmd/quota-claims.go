@@ -120,8 +120,15 @@ func (b *bucketQuota) report() (report quotaReport) {
 func (b *bucketQuota) takeShare(quota, bytes int64) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.view == nil || b.view.counting || len(b.view.waiting) > 0 ||
-		b.committed-b.seen+b.committing+bytes > (quota-b.view.used-b.view.committing)/int64(b.view.nodes) {
+	if b.view == nil || b.view.counting {
+		return false
+	}
+	// Claims that wait keep their room. If they stopped all other writes, those would stop the next ones in turn.
+	room := quota - b.view.used - b.view.committing
+	for _, claim := range b.view.waiting {
+		room -= max(claim.Bytes, 0)
+	}
+	if b.committed-b.seen+b.committing+bytes > room/int64(b.view.nodes) {
 		return false
 	}
 	b.committing += bytes

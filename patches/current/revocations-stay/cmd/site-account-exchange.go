@@ -24,12 +24,18 @@ import (
 	"github.com/minio/pkg/v3/policy"
 )
 
-const siteAccountsRoute = "/site-replication/peer/accounts"
+const (
+	siteAccountsRoute = "/site-replication/peer/accounts"
+	// firstExchangeLimit is shorter than await's patience, so that a site without peers refuses no request.
+	firstExchangeLimit = 4 * time.Second
+)
 
 var (
 	errSiteWithoutRecords = errors.New("the site runs a build that keeps no records of revocations")
 	// allSitesRecord makes upstream's heal of accounts stand back. It would copy what was removed.
 	allSitesRecord atomic.Bool
+	// sitesAsked is set when this node has the revocations that its site has missed, or has waited long enough for them.
+	sitesAsked atomic.Bool
 )
 
 // accountMessage is a change, or with Digests a query for the files that differ.
@@ -161,13 +167,20 @@ func (c *SiteReplicationSys) compareAccounts(ctx context.Context) {
 	allSitesRecord.Store(!withoutRecords.Load())
 }
 
+// loadLinks precedes the first load of the accounts, because linked sites sign their tokens with a shared key.
+// After an error, Init tries again.
+func (c *SiteReplicationSys) loadLinks(ctx context.Context, api ObjectLayer) {
+	allSitesRecord.Store(globalEtcdClient == nil)
+	if err := c.loadFromDisk(ctx, api); err != errConfigNotFound {
+		replLogIf(ctx, err)
+	}
+}
+
 // followSites compares at once when a node starts, because its site may have been down. Then the leader goes on.
 func (c *SiteReplicationSys) followSites(ctx context.Context) {
-	allSitesRecord.Store(globalEtcdClient == nil)
-	for !iamStarted.Load() && ctx.Err() == nil {
-		time.Sleep(50 * time.Millisecond)
-	}
+	limit := time.AfterFunc(firstExchangeLimit, func() { sitesAsked.Store(true) })
 	c.compareAccounts(ctx)
+	limit.Reset(0)
 	for ctx.Err() == nil {
 		leading, resign := globalLeaderLock.GetLock(ctx)
 		for leading.Err() == nil {

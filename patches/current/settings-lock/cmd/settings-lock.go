@@ -43,6 +43,9 @@ func (z *erasureServerPools) saveFirstSettings(ctx context.Context, bucket strin
 			meta.ObjectLockConfigXML, meta.VersioningConfigXML = stored.ObjectLockConfigXML, enabledBucketVersioningConfig
 		}
 	}
+	if opts.Settings != nil && !exists {
+		opts.Settings.applyTo(&meta)
+	}
 	if opts.LockEnabled && len(meta.ObjectLockConfigXML) == 0 {
 		meta.ObjectLockConfigXML = enabledBucketObjectLockConfig
 	}
@@ -53,7 +56,7 @@ func (z *erasureServerPools) saveFirstSettings(ctx context.Context, bucket strin
 		return err
 	}
 	globalBucketMetadataSys.Set(bucket, meta)
-	if opts.LockEnabled && !exists && globalNotificationSys != nil {
+	if (opts.LockEnabled || opts.Settings != nil) && !exists && globalNotificationSys != nil {
 		// A request for the missing bucket leaves empty settings in a node's cache.
 		globalNotificationSys.LoadBucketMetadata(context.WithoutCancel(ctx), bucket)
 	}

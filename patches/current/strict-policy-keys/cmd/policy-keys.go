@@ -14,7 +14,7 @@ import (
 
 // checkNewPolicy rejects a policy that has been parsed, but would not be enforced as it is written.
 func checkNewPolicy[P any](text []byte, parsed *P) error {
-	return cmp.Or(checkPolicyKeys(text), checkRepeatedKeys(json.NewDecoder(bytes.NewReader(text))), checkStorable(parsed))
+	return cmp.Or(checkPolicyKeys(text), checkNegations(text), checkRepeatedKeys(json.NewDecoder(bytes.NewReader(text))), checkStorable(parsed))
 }
 
 // checkStorable fails if the other nodes could not read the policy.
