@@ -1131,6 +1131,16 @@ integrity_faults:
     title: A forced delete of a bucket or prefix leaves its data in the tier
     fixed_in: []
     covered_by: []
+  - id: DATA-180
+    severity: medium
+    title: A batch job that resumes after a restart skips keys, and reports success
+    fixed_in: []
+    covered_by: []
+  - id: DATA-181
+    severity: medium
+    title: An upload between a bucket's creation and its settings gets no version, retention or encryption
+    fixed_in: []
+    covered_by: []
 
 # The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is
 # recognized. Open in such a build is what its release has, less `closes`, plus `causes`. So a newly found vulnerability counts as open.

@@ -272,7 +272,7 @@ def test_site_of_the_previous_release_brings_nothing_back_and_catches_up_with_it
         assert_settles([nodes, site], allowed, revoked)
         site.stop(1)
         nodes.restart(released("1.5.0"))
-        # A server drops the tokens that it loads before it knows the linked sites' signing key.
+        # That build drops the tokens that it loads before it knows the linked sites' signing key.
         del allowed["later token"]
         assert_settles([nodes], allowed, revoked)
 

@@ -15,7 +15,7 @@ from ..._api.errors import Rejected
 from ..._engine import canonical
 from ..._engine.source import Source
 from . import cors, lifecycle, notification, protection
-from .rules import elements, quoted
+from .rules import elements, quoted, tag
 
 
 @dataclass(frozen=True)
@@ -173,6 +173,15 @@ FACETS = {
     )
 }
 
+# The options that CreateBucket carries, with their elements. The tags are among them because the
+# policy's Deny could refuse them afterwards.
+_FIRST = {
+    "policy": "Policy",
+    "default_retention": "ObjectLock",
+    "encryption": "Encryption",
+    "tags": "Tagging",
+}
+
 
 # -- versioning, quota and other bucket operations that need their own functions -------------------
 
@@ -233,6 +242,22 @@ def is_empty(source: Source, name: str) -> bool:
     return root.find("Version") is None and root.find("DeleteMarker") is None
 
 
-def create(client: Client, name: str, locked: bool) -> None:
-    headers = {"x-amz-bucket-object-lock-enabled": "true"} if locked else {}
-    client.s3("PUT", name, headers=headers, attempt="create it")
+def create(client: Client, name: str, values: Mapping[str, Any]) -> list[str]:
+    """Create a bucket with the settings that no upload may miss.
+
+    Returns the options that it has now. Other builds of the server ignore these settings.
+    """
+    carried = {
+        option: tag(element, encode(values[option], None).decode())
+        for option, element in _FIRST.items()
+        if values.get(option) and (encode := FACETS[option].encode)
+    }
+    if values.get("versioning") == "enabled":
+        carried["versioning"] = tag("Versioning", "true")
+    body = "".join(carried.values())
+    if body:
+        for outer in ("Oracle1Settings", "CreateBucketConfiguration"):
+            body = f"<{outer}>{body}</{outer}>"
+    headers = {"x-amz-bucket-object-lock-enabled": "true"} if values.get("object_lock") else {}
+    answer = client.s3("PUT", name, body=body.encode(), headers=headers, attempt="create it")
+    return list(carried) if "x-oracle1-settings" in answer.headers else []

@@ -109,12 +109,7 @@ def _versioning(written: Any) -> Any:
 
 
 def _policy(document: Mapping[str, Any]) -> dict[str, Any]:
-    policy = canonical.wanted_policy(document, principals=True)
-    for statement in policy.get("Statement", ()):
-        for name in statement["Principal"]["AWS"]:
-            if not name or "," in name:
-                raise NotPossible(f'Statement: Principal: {name!r} names nobody: write "*"')
-    return policy
+    return canonical.wanted_policy(document, principals=True)
 
 
 def _merge_tags(
@@ -336,9 +331,12 @@ class Bucket(Resource):
     ) -> None:
         name, after = wanted.name, plan.after
         facts = observed.facts if observed else {}
+        created_with = facets.create(client, name, after) if observed is None else ()
 
         def due(facet: str) -> bool:
             """Whether to write this bucket setting. Empty values are skipped for a new bucket."""
+            if facet in created_with:
+                return False
             return plan.changes(facet) and (observed is not None or bool(after[facet]))
 
         def replicate() -> None:
@@ -346,8 +344,6 @@ class Bucket(Resource):
             secrets = wanted.values["replication"].secrets
             replication.write(client, name, there, after["replication"], secrets)
 
-        if observed is None:
-            facets.create(client, name, bool(after.get("object_lock")))
         # Replication requires versioning. So remove replication before versioning is changed, and
         # add replication only after that change.
         if due("replication") and not after["replication"]:
@@ -413,7 +409,7 @@ def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> li
     if observed is not None and document == observed.values.get("policy"):
         return []
     named = [name for item in document.get("Statement", ()) for name in item["Principal"]["AWS"]]
-    return sorted({name for name in named if name.strip("*")})
+    return sorted({repr(name) for name in named if name != "*"})
 
 
 def _foreign_resources(document: Mapping[str, Any], bucket: str) -> list[str]:
