@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import io
 import json
 import os
@@ -27,7 +28,12 @@ from tests.support.waiting import until
 
 # None unsets a variable, so that MinIO's default applies: small objects are stored inside their metadata file.
 # The scanner is off, because it would run at different times in each cluster.
-DEFAULTS = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": None, "_MINIO_SCANNER": "off"}
+# As in a default cluster, a key encrypts accounts and settings, but no object.
+DEFAULTS = {
+    "MINIO_STORAGE_CLASS_INLINE_BLOCK": None,
+    "_MINIO_SCANNER": "off",
+    "MINIO_KMS_SECRET_KEY": f"minio:{base64.b64encode(os.urandom(32)).decode()}",
+}
 GARAGE = """
 metadata_dir = "meta"
 data_dir = "data"
