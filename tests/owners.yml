@@ -93,7 +93,7 @@ molecule-adopt-short:
   - playbooks/{adopt,move}.yml
   - plugins/plugin_utils/_adoption/*
   - plugins/{module_utils/_facts/running_servers,module_utils/_node/hold,modules/running_servers_info}.py
-  - roles/minio_operations/{tasks/adopt.yml,tasks/move.yml,tasks/move/*,templates/adopt/*}
+  - roles/minio_operations/{tasks/adopt.yml,tasks/adopt/*,tasks/move.yml,tasks/move/*,templates/adopt/*}
   - roles/minio_operations/{defaults,vars}/main/{adopt,move}.yml
 molecule-releases: [molecule/releases/*, tests/releases.py, plugins/module_utils/_release/*, "plugins/{action,modules}/release.py"]
 molecule-topology:

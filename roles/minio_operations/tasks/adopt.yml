@@ -16,18 +16,13 @@
   # The result contains the root credentials.
   no_log: true
 
-- name: adopt | Check that the cluster can be adopted
-  ansible.builtin.assert:
-    that: __minio_adopted.problems | length == 0
-    quiet: true
-    success_msg: The cluster can be adopted
-    fail_msg: "{{ (['Nothing was written.'] + __minio_adopted.problems) | join('\n- ') }}"
-  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+- name: adopt | Derive the inventory from the servers
+  ansible.builtin.import_tasks: adopt/derive.yml
 
-- name: adopt | Write the inventory on the controller
+- name: adopt | Read the cluster from the controller
   delegate_to: localhost
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
-  vars:
+  vars: &controller
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     __minio_adopt_version: "{{ __minio_adopt_state.info.versions | max }}"
@@ -59,13 +54,14 @@
       oracle1.minio.manifest_info:
       register: __minio_adopt_cluster
 
-    - name: adopt | Check that the cluster's settings can be adopted
-      ansible.builtin.assert:
-        that: __minio_adopted.problems | length == 0
-        quiet: true
-        success_msg: The settings can be adopted
-        fail_msg: "{{ (['Nothing was written.'] + __minio_adopted.problems) | join('\n- ') }}"
+- name: adopt | Add the cluster's settings to the inventory
+  ansible.builtin.import_tasks: adopt/derive.yml
 
+- name: adopt | Write the inventory on the controller
+  delegate_to: localhost
+  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
+  vars: *controller
+  block:
     - name: adopt | Create the inventory's folders
       ansible.builtin.file:
         path: "{{ minio_adopt_into | expanduser | realpath }}/group_vars/all"

@@ -80,6 +80,18 @@
     - not ansible_check_mode
     - "'room' not in __minio_move_skipped"
 
+- name: move | Note whether this node's old server can show the bucket policies
+  ansible.builtin.set_fact:
+    __minio_move_answers: "{{ __minio_move_due and __minio_move_written | length > 0 }}"
+
+- name: move | Check the bucket policies before the copy
+  # Once, and not if an interrupted cutover has already stopped all old servers. The check of the manifest finds a later change.
+  ansible.builtin.include_tasks: move/check_denies.yml
+  when:
+    - minio_move_switch | bool
+    - __minio_checks_denies
+    - inventory_hostname == (ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_answers')).0.inventory_hostname | default('')
+
 - name: move | Copy the drives
   when:
     - __minio_move_due
@@ -124,14 +136,6 @@
         - minio_move_switch | bool
         - "'manifest' not in __minio_move_skipped"
         - inventory_hostname == (ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_serving')).0.inventory_hostname | default('')
-
-    - name: move | Check the bucket policies before clients are paused
-      ansible.builtin.include_tasks: move/check_denies.yml
-      when:
-        - minio_move_switch | bool
-        - __minio_checks_denies
-        - inventory_hostname == ansible_play_hosts | first
-        - ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_serving') | list | length > 0
 
     - name: move | Cut over to the new cluster
       when: minio_move_switch | bool

@@ -3,4 +3,3 @@ __minio_adopt_hosts: "{{ minio_adopt_hosts | oracle1.minio.split_names }}"
 # Ansible would look for a relative path beside the playbook, not in the working directory.
 __minio_adopt_ca_file: "{{ minio_adopt_ca_file | realpath if minio_adopt_ca_file and minio_adopt_ca_file is file else minio_adopt_ca_file }}"
 __minio_adopt_servers: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['__minio_adopt_found', 'servers']))) }}"
-__minio_adopted: "{{ __minio_adopt_servers | oracle1.minio.adoption(__minio_adopt_hosts, hostvars, __minio_adopt_cluster.manifest | default(none)) }}"
