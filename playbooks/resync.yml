@@ -14,6 +14,11 @@
   become: false
   any_errors_fatal: true
   tasks:
+    - name: Check the replication targets
+      ansible.builtin.include_role:
+        name: oracle1.minio.minio_configure
+        tasks_from: claim
+
     - name: Replicate all objects again, or repair some
       ansible.builtin.include_role:
         name: oracle1.minio.minio_operations

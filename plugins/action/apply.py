@@ -18,6 +18,8 @@ from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.drill import isolated
+from ansible_collections.oracle1.minio.plugins.module_utils._recovery.owners import RECORDS
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.progress import Watched
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import accounts, derive
@@ -28,8 +30,8 @@ class ActionModule(Watched):
 
     verbosity = 1
     derives = False
-    # Whether minio_drill applies to the manifest.
-    drills = True
+    # Whether the manifest is adapted to a drill, a takeover and a backup site.
+    adapts = True
     # Whether the module refuses retired secret keys.
     guards = True
     _secrets: derive.Secrets
@@ -60,7 +62,9 @@ class ActionModule(Watched):
             folder = given.pop("secrets_dir", None)
             derived = boolean(given.pop("derive_secrets", self.derives)) or bool(folder)
             path = given.pop("manifest_file", None)
-            if not derived and not path:
+            if boolean(self._variable("minio_drill", task_vars) or given.get("drill") or False):
+                given["drill"] = True
+            if not derived and not path and given.get("drill") is not True:
                 return given
             parts = {"manifest": given.get("manifest") or {}}
             if path:
@@ -82,14 +86,30 @@ class ActionModule(Watched):
                     )
                 update = self._templar.template(task_vars.get("minio_secret_update", False))
                 manifest = accounts.with_secrets(manifest, secrets, update=boolean(update))
-                drill = self._templar.template(task_vars.get("minio_drill", False))
-                if self.drills and boolean(drill):
-                    manifest = without_replication(manifest)
+            if self.adapts:
+                manifest = self._adapted(manifest, given.get("drill") is True, derived, task_vars)
             # Pass the manifest to the module as one JSON string. A dict would be slower, because
             # Ansible processes each of its values several times.
             return {**given, "manifest": json.dumps(manifest, default=str)}
         except (Problem, TypeError, ValueError) as error:
             raise AnsibleError(str(error)) from None
+
+    def _variable(self, name: str, task_vars: dict[str, Any]) -> Any:
+        return self._templar.template(task_vars.get(name))
+
+    def _adapted(
+        self, manifest: dict[str, Any], drill: bool, whole: bool, task_vars: dict[str, Any]
+    ) -> dict[str, Any]:
+        """whole: whether this is the inventory's manifest."""
+        if drill:
+            return isolated(manifest)
+        confirmed = self._variable("minio_takeover_confirm", task_vars)
+        if confirmed and confirmed == self._variable("minio_cluster_name", task_vars):
+            manifest = with_lost_tiers(manifest)
+        settings = self._variable("minio_server_settings", task_vars) if whole else None
+        if boolean((settings or {}).get("MINIO_KEEP_VERSIONS"), strict=False):
+            manifest = with_records(manifest)
+        return manifest
 
     def _text(self, path: str, task_vars: dict[str, Any]) -> str:
         """Read the manifest file. It is searched like `src` of the copy module.
@@ -102,12 +122,18 @@ class ActionModule(Watched):
         return file.run([path], task_vars)[0]
 
 
-def without_replication(manifest: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the manifest for a test cluster, which must write to no other site."""
-    none = {"replication": [], "replication_authoritative": True}
-    buckets = [
-        {**bucket, **none} if bucket.get("replication") else bucket
-        for bucket in manifest.get("buckets") or ()
+def with_lost_tiers(manifest: Mapping[str, Any]) -> dict[str, Any]:
+    """Accept the objects that the replaced cluster has left in its tiers."""
+    tiers = [
+        tier if tier.get("state") == "absent" else {**tier, "force": True}
+        for tier in manifest.get("tiers") or ()
     ]
-    kept = {key: entries for key, entries in manifest.items() if key != "site_replication"}
-    return {**kept, "buckets": buckets} if buckets else kept
+    return {**manifest, **({"tiers": tiers} if tiers else {})}
+
+
+def with_records(manifest: Mapping[str, Any]) -> dict[str, Any]:
+    """Give a backup site the bucket in which its sources are recorded."""
+    buckets = list(manifest.get("buckets") or ())
+    if all(bucket.get("name") != RECORDS for bucket in buckets):
+        buckets.append({"name": RECORDS, "versioning": "enabled"})
+    return {**manifest, "buckets": buckets}

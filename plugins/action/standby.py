@@ -11,5 +11,5 @@ from ansible_collections.oracle1.minio.plugins.action import apply
 class ActionModule(apply.ActionModule):
     verbosity = 0
     derives = True
-    drills = False
+    adapts = False
     guards = False

@@ -58,6 +58,13 @@ options:
       internal error.
     type: int
     default: 4
+  drill:
+    description:
+      - Whether the server must be a test cluster that was installed with C(minio_drill). The module
+        fails for any other server, and only reads from other sites.
+    type: bool
+    default: false
+    version_added: 2.0.0
 requirements:
   - minio >= 7.2.20, < 8
 notes:

@@ -53,6 +53,10 @@ member:
     installed:
       description: Whether this collection has configured a MinIO server here.
       type: bool
+    drill:
+      description: Whether the host is marked as one of a drill's test cluster.
+      type: bool
+      version_added: 2.0.0
     parts:
       description:
         - Components that the host runs, out of V(load_balancer), V(watchdog), V(monitoring),

@@ -14,6 +14,7 @@ description:
     settings. The backup contains no objects.
   - Identities that were disabled at backup time are disabled after the restore, even if an earlier
     restore was interrupted.
+  - With O(drill), it restores no replication, and no targets for events, audit records or logs.
   - The archive is decrypted in memory. Its content is never written to disk or returned.
   - Remote tiers are not in the backup, because MinIO never exports their credentials. Apply the
     manifest to recreate them.
@@ -46,7 +47,7 @@ options:
     type: bool
     default: false
   replication:
-    description: Whether to restore the replication rules. A test cluster must not have them.
+    description: Whether to restore the replication rules.
     type: bool
     default: true
     version_added: 1.5.0
@@ -113,6 +114,12 @@ restore:
         - Items that the server rejected, with its error messages. Always empty in check mode.
       type: list
       elements: str
+    restart_needed:
+      description:
+        - Whether settings such as a notification target load only at a restart. Restart the
+          servers, and run the module again with O(overwrite).
+      type: bool
+      version_added: 2.0.0
 requests:
   description: Number of requests sent to the server.
   returned: success

@@ -18,7 +18,7 @@ options:
   action:
     description:
       - The step to run. V(locate) only checks that a rebuild has a source.
-      - V(claim) records the cluster as the source of its replicas, unless they have another one.
+      - Each step fails if a replica has another source. V(claim) only checks and records that.
     type: str
     choices: [failover, locate, rebuild, failback, compare, repair, retrieve, claim]
     required: true
@@ -56,6 +56,11 @@ options:
     description: Whose state stays current for keys that the sites serve differently.
     type: str
     choices: [primary, standby, both]
+  takeover:
+    description: The value of O(cluster), to confirm that it replaces the source of its replicas.
+    type: str
+    default: ""
+    version_added: 2.0.0
   path:
     description: What V(retrieve) brings back.
     type: str

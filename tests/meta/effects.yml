@@ -25,7 +25,7 @@ restore minio_backup:
   - [minio_backup_restore_archive, tests/unit/former/released/cluster.tar.cms, restore.archive, $PWD/tests/unit/former/released/cluster.tar.cms]
   - [minio_backup_restore_confirm, oracle1, failure, not Nothing was changed, archive]
   - [minio_backup_restore_key, own key, restore.key, own key]
-  - [minio_drill, true, restore.replication, false]
+  - [minio_drill, true, restore.drill, true]
   - [minio_backup_restore_overwrite, true, restore.overwrite, true]
 
 configure minio_preflight:
@@ -279,6 +279,7 @@ benchmark minio_operations:
 
 failover minio_operations:
   - [minio_standby, {endpoint: "https://paris.example.com:9000"}, standby.standby, {endpoint: "https://paris.example.com:9000"}]
+  - [minio_takeover_confirm, oracle1, standby.takeover, oracle1]
   - [minio_recovery_keep, both, standby.keep, both]
   - [minio_resync_damaged, photos/, standby.damaged, photos/]
   - [minio_resync_undone, photos/b, standby.undone, photos/b]

@@ -41,7 +41,7 @@ usual:
     manifest_info: {manifest: {buckets: [], service_accounts: [{access_key: old, user: ocr}]}}
     member_info: {member: {record: {}, written: 0, nodes: [], installed: false, parts: [], backup: {host: "", timer: false, metrics: false, unreported: false}}}
     port_probe: {all_open: true}
-    restore: {restore: {problems: []}}
+    restore: {restore: {problems: [], restart_needed: false}}
     running_servers_info: {servers: []}
     server_info: {running: true, active_state: active, restart_due: false, reasons: []}
     standby: {standby: {restart_needed: false}}
@@ -57,6 +57,7 @@ ignored_deny:
 old_deny:
   vars: {groups: {minio_old: [minio3]}}
   results: {manifest_info: {manifest: {buckets: [{name: data, policy: *denying}, {name: other}]}}}
+saved_webhook: {results: {restore: {restore: {restart_needed: true}}}}
 vip: {vars: {minio_lb_address: 192.0.2.10}}
 dropped: {vars: {minio_tls_rotation_until: dropped}}
 drained_on_balancer: {vars: {groups: {minio_lb: [minio2]}}, hosts: {minio2: {vars: {minio_lb_drained: [minio3]}}}}

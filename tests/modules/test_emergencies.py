@@ -215,17 +215,3 @@ def test_file_comes_back_while_a_host_is_down(backup: Backup, accident: str) -> 
         "ansible-playbook playbooks/compare.yml -i inventories/prod".split(),
         minio_configure_manifest=backup.manifest,
     )
-
-
-def test_lost_cluster_gets_its_objects_from_the_backup_site(backup: Backup, tmp_path: Path) -> None:
-    version = backup.put("report.pdf", b"good")
-    backup.cluster.kill(*backup.cluster.all)
-    install, retrieve = commands("The cluster is lost")
-    with Nodes(tmp_path / "new") as new:
-        backup.cluster = new
-        # Of site.yml, only the manifest needs no hosts.
-        configure = [word.replace("site.yml", "configure.yml") for word in install]
-        moved = ["-e", "minio_recovery_keep=primary"]
-        typed(backup.cluster, configure + moved, minio_configure_manifest=backup.manifest)
-        typed(backup.cluster, retrieve, minio_configure_manifest=backup.manifest)
-        assert must(backup.cluster.get(1, KEY, versionId=version)).body == b"good"

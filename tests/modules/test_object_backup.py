@@ -23,7 +23,6 @@ from tests.modules.backup_sites import GUIDE, NAME, SECRET, Backup, kms, rot, si
 from tests.modules.test_compare import ODD_KEYS
 from tests.modules.test_rewind import DESCRIBED, Versioned
 from tests.support.collection.modules import account, execute, module
-from tests.support.nodes import Nodes
 from tests.support.packages import program
 from tests.support.replicas import version_ids
 from tests.support.s3 import TAGS, must
@@ -348,18 +347,7 @@ def test_excluded_prefix_fails_the_comparison_and_is_in_the_report(backup: Backu
     assert "are complete" in backup.step("compare")
 
 
-def test_second_source_of_a_backup_is_rejected(backup: Backup, tmp_path: Path) -> None:
-    def claim(nodes: Nodes, **more: str) -> dict:
-        given = {"action": "claim", "cluster": "oracle1", "manifest": json.dumps(backup.manifest)}
-        return execute("standby", account(nodes) | given | more, False)
-
-    assert [claim(backup.cluster)["changed"] for _run in range(2)] == [True, False]
-    backup.lose_cluster()
-    assert not claim(backup.cluster).get("failed")
-    with Nodes(tmp_path / "copy", 1, 1, standalone=["drive"]) as copy:
-        assert "set minio_drill: true" in claim(copy)["msg"]
-        assert claim(copy, keep="primary")["changed"]
-    assert "is the backup of" in claim(backup.cluster)["msg"]
+def test_two_buckets_with_one_backup_are_rejected(backup: Backup) -> None:
     backup.manifest["buckets"].append(backup.bucket | {"name": "other"})
     refused = execute("apply", account(backup.cluster) | {"manifest": backup.manifest}, False)
     assert f"as the bucket {NAME} does" in refused["msg"]

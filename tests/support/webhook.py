@@ -23,7 +23,7 @@ class Receiver:
     `answer` chooses the status for an event.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, address: str = "127.0.0.1") -> None:
         self.events: list[dict[str, Any]] = []
         self.answer: Callable[[dict[str, Any]], int] = lambda _event: 200
         receiver = self
@@ -41,8 +41,8 @@ class Receiver:
             def log_message(self, *_arguments: Any) -> None:
                 """Suppress the request log."""
 
-        listener = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        self.url = f"http://127.0.0.1:{listener.server_address[1]}/events"
+        listener = http.server.ThreadingHTTPServer((address, 0), Handler)
+        self.url = f"http://{address}:{listener.server_address[1]}/events"
         threading.Thread(target=listener.serve_forever, daemon=True).start()
         self.equipment = {
             "MINIO_KMS_SECRET_KEY": f"{KMS_KEY}:{base64.b64encode(bytes(range(32))).decode()}",

@@ -19,6 +19,8 @@ from tests.support import ROOT
 from tests.support.collection.credentials import MASTER
 from tests.support.endpoint import Endpoint
 from tests.support.scenario.hosts import LAB, ssh
+from tests.support.waiting import eventually
+from tests.support.webhook import Receiver
 
 pytestmark = pytest.mark.short
 SETTINGS_GUIDE, GUIDE = (ROOT / "docs/backup.md").read_text().split("\n## Back up objects\n")
@@ -33,9 +35,11 @@ def commands(page: str) -> list[str]:
 
 INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, UNDO, RETRIEVE = commands(GUIDE)
 EMERGENCIES = (ROOT / "docs/emergencies.md").read_text()
-RECOVER = commands(EMERGENCIES.split("## The cluster is lost")[1].split("\n## ")[0])[:2]
+RECOVER = commands(
+    EMERGENCIES.split("## The cluster is lost")[1].split("\n## ")[0].replace("\\\n", "")
+)
 BACK_UP = commands(SETTINGS_GUIDE)[0]
-COPY, MARK, DEPLOY, RESTORE, CONFIGURE, FILL = (
+COPY, MARK, DEPLOY, RESTORE, CONFIGURE, FILL, CHECK = (
     line for line in commands(SETTINGS_GUIDE) if "inventories/drill" in line
 )
 (RULE,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
@@ -141,7 +145,23 @@ def test_damaged_copy_is_found_and_repaired(folder):
     assert "No key of oracle1-backups/report.pdf was undone" in run(folder, UNDO)
 
 
-def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3):
+@pytest.fixture(scope="module")
+def webhook(folder):
+    """A receiver on the controller, in the manifest of the real cluster."""
+    receiver = Receiver(LAB["minio1"]["ansible_host"].rsplit(".", 1)[0] + ".1")
+    rule = {"id": "new", "arn": "arn:minio:sqs::app:webhook", "events": ["s3:ObjectCreated:*"]}
+    manifest = {
+        "config": [{"name": "notify_webhook:app", "settings": {"endpoint": receiver.url}}],
+        "buckets": [{"name": REPORT["Bucket"], "notification": [rule]}],
+    }
+    (folder / "inventories/prod/group_vars/all/events.yml").write_text(
+        json.dumps({"minio_configure_manifest_events": manifest})
+    )
+    run(folder, CONFIGURE.replace("/drill", "/prod") + " -e minio_server_allow_outage=true")
+    return receiver
+
+
+def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3, webhook):
     run(folder, BACK_UP)
     archive = re.search(r"archive=(\S+)", RESTORE)[1]
     encoded = ssh(
@@ -149,11 +169,19 @@ def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3):
     )
     (folder / archive).write_bytes(base64.b64decode(encoded.stdout))
     run(folder, COPY)
+    run(folder, MARK)
+    # The host's address is forgotten, and then the API's.
+    destroy = DEPLOY.replace("deploy", "destroy") + " -e minio_destroy_confirm=oracle1"
+    for line in (DEPLOY, DEPLOY.replace("deploy", "stop"), destroy):
+        assert "no drill has installed uses minio1" in run(folder, line, passes=False)
     (folder / "inventories/drill/host_vars/minio1.yml").write_text(json.dumps(LAB["drill1"]))
     run(folder, DEPLOY)
-    assert "set minio_drill: true" in run(folder, RESTORE, passes=False)
-    for line in (MARK, RESTORE, CONFIGURE, FILL):
+    real = json.dumps({"minio_api_endpoint": [f"https://{LAB['minio1']['ansible_host']}:9000"]})
+    assert "is no test cluster" in run(folder, f"{CONFIGURE} -e '{real}'", passes=False)
+    assert "a drill uses minio1" in run(folder, f"{RESTORE} -e minio_drill=false", passes=False)
+    for line in (RESTORE, CONFIGURE, FILL):
         run(folder, line)
+    assert "has 1 keys as the backup serves them" in run(folder, CHECK)
     drill = client(folder, "drill1")
     assert versions(drill) == versions(s3)
     drill.put_object(**REPORT, Body=b"test data")
@@ -162,6 +190,7 @@ def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3):
         drill.get_bucket_replication(Bucket=REPORT["Bucket"])
     output = run(folder, COMPARE)
     assert "are complete" in output and "smoke-test" not in output
+    assert webhook.events == []
 
 
 def test_lost_object_comes_back(folder, s3):
@@ -172,11 +201,14 @@ def test_lost_object_comes_back(folder, s3):
     assert versions(s3) == before
 
 
-def test_lost_cluster_comes_back(folder, s3):
+def test_lost_cluster_comes_back(folder, s3, webhook):
     before = versions(s3)
     run(
         folder,
         "ansible-playbook oracle1.minio.destroy -i inventories/prod -e minio_destroy_confirm=oracle1 -e minio_server_destroy_data=true",
     )
-    assert "2 versions came back" in [run(folder, line) for line in RECOVER][-1]
+    for line in RECOVER:
+        run(folder, line)
     assert versions(s3) == before
+    s3.put_object(Bucket=REPORT["Bucket"], Key="later", Body=b"later")
+    assert eventually(lambda: f"/{REPORT['Bucket']}/later" in webhook.objects())

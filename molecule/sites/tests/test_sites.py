@@ -326,6 +326,9 @@ def test_backup_of_a_cluster_with_a_tier_is_restored(sites, tmp_path):
     berlin.lose()
     berlin.play("deploy")
     berlin.play(
-        "restore", minio_backup_restore_archive=str(archive), minio_backup_restore_confirm="berlin"
+        "restore",
+        "-eminio_takeover_confirm=berlin",  # The replica has objects, and no record.
+        minio_backup_restore_archive=str(archive),
+        minio_backup_restore_confirm="berlin",
     )
     assert berlin.play("configure").changed() == []

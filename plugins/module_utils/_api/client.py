@@ -14,6 +14,7 @@ import json
 import os
 import random
 import re
+import ssl
 import threading
 import time
 import traceback
@@ -28,6 +29,7 @@ from .errors import (
     NotMinIO,
     NotPossible,
     Problem,
+    Rejected,
     Unreachable,
     Untrusted,
     WriteInCheckMode,
@@ -51,11 +53,19 @@ READING = ("GET", "HEAD")
 PAGES = (b"<!doctype html", b"<html")
 # Timestamp that MinIO returns for a time that is not set (Go's zero time).
 NEVER = "0001-01-01T00:00:00Z"
+CLOSED = (ssl.SSLEOFError, ssl.SSLZeroReturnError, ssl.SSLSyscallError)
+# The role minio_server sets this environment variable on the servers of a drill.
+DRILL = "MINIO_DRILL"
 
 
 def as_json(value: Any) -> bytes:
     """Serialize a value as compact JSON, because the server limits the size of documents."""
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).encode()
+
+
+def is_drill(info: Mapping[str, Any]) -> bool:
+    """Whether the admin API's `info` describes the test cluster of a drill."""
+    return any(DRILL in (one.get("minio_env_vars") or {}) for one in info.get("servers") or ())
 
 
 @dataclass(frozen=True)
@@ -72,6 +82,7 @@ class Connection:
     timeout: float = 30
     retries: int = 4
     ca_content: str | None = None
+    drill: bool = False
 
 
 @dataclass(frozen=True)
@@ -159,6 +170,8 @@ class Client:
         self.region = "us-east-1"
         self._lock = threading.Lock()
         self._sent = {"reads": 0, "writes": 0}
+        # The endpoints that have shown the mark of a drill.
+        self._marked: set[str] = set()
 
     @property
     def requests(self) -> dict[str, int]:
@@ -272,12 +285,15 @@ class Client:
         """Return a copy of this client with some connection options changed.
 
         Unless the endpoint is changed, the copy shares this client's request counters and starts
-        at the endpoint that responded last.
+        at the endpoint that responded last. In a drill, a copy for another endpoint only reads.
         """
-        other = Client(replace(self.connection, **changes), self._check_mode)
+        leaves = self.connection.drill and "endpoint" in changes
+        connection = replace(self.connection, **changes, drill=self.connection.drill and not leaves)
+        other = Client(connection, self._check_mode or leaves)
         other.region = self.region
         if "endpoint" not in changes:
             other._lock, other._sent, other._at = self._lock, self._sent, self._at
+            other._marked = self._marked
         return other
 
     def read_only(self) -> Client:
@@ -322,6 +338,7 @@ class Client:
             self._count(reading)
             endpoint, region = self._endpoints[self._at], self.region
             try:
+                self._require_drill(endpoint)
                 response = _open(
                     endpoint,
                     method,
@@ -330,8 +347,11 @@ class Client:
                     self._signed(endpoint, method, sent, body, headers),
                     raw,
                 )
+            except (Unreachable, Rejected) as unchecked:
+                problem: Problem = unchecked
+                again = not isinstance(unchecked, Rejected) or unchecked.status >= 429
             except urllib3.exceptions.HTTPError as error:
-                problem: Problem = _no_answer(endpoint, error, attempt)
+                problem = _no_answer(endpoint, error, attempt)
                 never_sent = isinstance(
                     error,
                     (urllib3.exceptions.NewConnectionError, urllib3.exceptions.ConnectTimeoutError),
@@ -372,6 +392,19 @@ class Client:
                     min(0.2 * 2 ** (attempted // len(self._endpoints)), 5) * random.uniform(0.5, 1)
                 )
         raise problem
+
+    def _require_drill(self, endpoint: Endpoint) -> None:
+        """A drill has the real cluster's credentials, so only the mark tells the two apart."""
+        if not self.connection.drill or endpoint.written in self._marked:
+            return
+        alone = self.like(endpoint=[endpoint.written], retries=0)
+        if not is_drill(alone.admin("GET", "info", attempt="check for a test cluster").json()):
+            raise NotPossible(
+                f"minio_drill is true, but {endpoint.written} is no test cluster that a drill has "
+                "installed, so nothing was sent to it. Remove the real cluster's address from "
+                "minio_api_endpoint and the hosts (docs/backup.md#practise-on-a-test-cluster)"
+            )
+        self._marked.add(endpoint.written)
 
     def _leave(self, endpoint: Endpoint) -> None:
         """Fail over to the next endpoint, unless another thread has already done so."""
@@ -456,8 +489,10 @@ def _no_answer(endpoint: Endpoint, error: Exception, attempt: str) -> Unreachabl
             "-----END CERTIFICATE----- in ca_path or ca_content",
             attempt=attempt,
         )
-    # A server that rejects an upload closes the connection, which is no fault of its certificate.
-    if isinstance(error, urllib3.exceptions.SSLError) and "EOF occurred" not in str(error):
+    # A closed connection is no fault of the certificate: a server has rejected an upload, or has
+    # died behind a relay.
+    closed = any(isinstance(cause, CLOSED) for cause in error.args)
+    if isinstance(error, urllib3.exceptions.SSLError) and not closed:
         return Untrusted(
             "TLS certificate verification failed (set ca_path to the CA that signed the "
             f"certificate): {where}",

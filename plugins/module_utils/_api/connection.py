@@ -41,6 +41,7 @@ CONNECTION: dict[str, dict[str, Any]] = {
     "validate_certs": {"type": "bool", "default": True},
     "timeout": {"type": "float", "default": 30},
     "retries": {"type": "int", "default": 4},
+    "drill": {"type": "bool", "default": False},
 }
 
 

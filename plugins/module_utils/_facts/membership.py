@@ -17,6 +17,7 @@ from . import ownership, system
 from .running_servers import expand
 
 RECORD = "/etc/oracle1-minio-members.json"
+DRILL = "/etc/oracle1-minio-drill"
 KEEPALIVED = "/etc/keepalived/minio_lb.conf"
 BACKUP_HOST = "/etc/oracle1-minio-backup-host"
 BACKUP_TIMER = "oracle1-minio-backup.timer"
@@ -37,6 +38,7 @@ def found() -> dict[str, Any]:
         "nodes": nodes(pools) if ours else [],
         "pools": pools if ours else [],
         "installed": ours and bool(pools),
+        "drill": os.path.exists(DRILL),
         "parts": parts(),
         "vip": vip(system.read_text(KEEPALIVED)),
         "backup": backup(),

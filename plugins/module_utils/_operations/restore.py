@@ -13,6 +13,7 @@ import os
 import re
 import subprocess
 import tarfile
+import zipfile
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Callable
@@ -22,6 +23,7 @@ from .._api.client import Client
 from .._api.crypto import decrypt
 from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
+from .._manifest.drill import sends
 from .._manifest.snapshot import unpack
 from .._resources.bucket import cors
 from .._resources.bucket.facets import FACETS
@@ -41,6 +43,7 @@ FORMAT = 1
 # Name of the header in MinIO's response to a configuration change. It is "true" if the change took
 # effect without a restart.
 APPLIED = "x-minio-config-applied"
+RESTART = "saved, but takes effect only after the servers are restarted"
 ANY = Callable[[str], Any]
 # The fields of a bucket replication target, as (XML element in the backup, JSON key in MinIO's
 # admin API, function that converts the value).
@@ -261,15 +264,17 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     there = occupants(client)
     if there and not params["overwrite"]:
         raise NotPossible(
-            f"the cluster is not empty, it has {', '.join(there)}. Set overwrite: true to restore "
-            "the backup over the existing content",
+            f"the cluster is not empty, it has {', '.join(there)}. Restore before site.yml or "
+            "configure.yml. To restore over the existing content, set "
+            "minio_backup_restore_overwrite=true, which is the module's option overwrite",
             attempt="restore the backup",
         )
     identities, buckets = archive.identities, archive.buckets
     replicating = sorted(
         name
         for name, files in buckets.items()
-        if params["replication"] and b"<Destination>" in files.get("replication.xml", b"")
+        if params["replication"] and not client.connection.drill
+        if b"<Destination>" in files.get("replication.xml", b"")
     )
     value = {
         "created": archive.about["created"],
@@ -285,6 +290,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             )
         },
         "problems": [],
+        "restart_needed": False,
     }
 
     def act() -> tuple[bool, Mapping[str, Any]]:
@@ -298,7 +304,9 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             problems += _cors(client, name, files)
         for name in replicating:
             problems += _replication(client, name, buckets[name])
-        return True, {**value, "problems": problems}
+        # After an interrupted run, only its rules show that a saved target is not loaded.
+        waits = any(one.endswith(RESTART) or " notification: " in one for one in problems)
+        return True, {**value, "problems": problems, "restart_needed": waits}
 
     return Step(True, value, act, warnings=archive.warnings)
 
@@ -332,6 +340,8 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
         if not line.strip() or line.startswith("#") or line in now:
             continue
         name = line.split()[0]
+        if client.connection.drill and sends(name):
+            continue
         try:
             answer = client.admin(
                 "PUT", "set-config-kv", body=line.encode(), encrypted=True, attempt="restore it"
@@ -340,19 +350,27 @@ def _configuration(client: Client, archive: Archive) -> list[str]:
             problems.append(f"configuration {name}: {problem}")
             continue
         if answer.headers.get(APPLIED) != "true":
-            problems.append(
-                f"configuration {name}: saved, but takes effect only after the servers are "
-                "restarted"
-            )
+            problems.append(f"configuration {name}: {RESTART}")
     return problems
 
 
+def _without_events(packed: bytes) -> bytes:
+    """Return the buckets' metadata without their notification rules."""
+    result = io.BytesIO()
+    with zipfile.ZipFile(result, "w") as kept:
+        for path, content in unpack(packed).items():
+            if not path.endswith("/notification.xml"):
+                kept.writestr(path, content)
+    return result.getvalue()
+
+
 def _buckets(client: Client, archive: Archive) -> list[str]:
+    packed = archive.files["buckets.zip"]
     answer = (
         client.admin(
             "PUT",
             "import-bucket-metadata",
-            body=archive.files["buckets.zip"],
+            body=_without_events(packed) if client.connection.drill else packed,
             attempt="restore the buckets",
         ).json()
         or {}

@@ -15,7 +15,7 @@ from .._engine.action import Step
 from .._engine.documents import from_json
 from .._engine.progress import Lines
 from .._manifest.manifest import read
-from . import backups, owners, readiness, repair, retrieve
+from . import backups, drill, owners, readiness, repair, retrieve
 from . import sites as shared
 from .audit import audit
 from .peer import Peer, other_site
@@ -46,6 +46,7 @@ SPEC: dict[str, dict[str, Any]] = {
         },
     },
     "keep": {"type": "str", "choices": ["primary", "standby", "both"]},
+    "takeover": {"type": "str", "default": ""},
     "path": {"type": "str", "default": ""},
     "read": {"type": "str", "default": ""},
     "damaged": {"type": "str", "default": ""},
@@ -155,7 +156,6 @@ BACKUP_STEPS = {
     "compare": backups.compare,
     "repair": repair.repair,
     "retrieve": retrieve.retrieve,
-    "claim": owners.claim,
 }
 
 
@@ -223,8 +223,13 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if problems:
         raise NotPossible("; ".join(problems))
     desired(manifest)
+    recorded = owners.check(client, manifest, params)
     step = BACKUP_STEPS.get(params["action"], _recover)
-    value: dict[str, Any] = {"missing": [], "versions": 0, "restart_needed": False}
-    value |= step(client, manifest, params)
+    if client.connection.drill and params["action"] == "compare":
+        step = drill.compare
+    value: dict[str, Any] = {"missing": [], "versions": 0, "restart_needed": False, "changes": []}
+    if params["action"] != "claim":
+        value |= step(client, manifest, params)
+    value["changes"] = [*recorded, *value["changes"]]
     warnings = value.pop("warnings", ())
     return Step(bool(value["changes"]), value, warnings=warnings)

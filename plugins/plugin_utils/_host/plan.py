@@ -159,13 +159,15 @@ def due_tasks(current: Data, desired: Data) -> list[str]:
     return [name for name, is_due in due.items() if is_due]
 
 
-def is_member(result: Data, host: str, cluster: str, inventory_hosts: Sequence[str]) -> bool:
+def is_member(
+    result: Data, host: str, cluster: str, inventory_hosts: Sequence[str], drill: bool = False
+) -> bool:
     """Whether the machine reached under the inventory name `host` belongs to this cluster.
 
     `result`: from the module `member_info`. The address of a former member may have been given to
     another machine, so a host that the inventory no longer lists needs a matching member record.
     """
-    if "member" not in result:
+    if "member" not in result or bool(result["member"].get("drill")) != drill:
         return False
     record = result["member"].get("record") or {}
     return host in inventory_hosts or (record.get("cluster"), record.get("host")) == (cluster, host)

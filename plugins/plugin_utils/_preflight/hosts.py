@@ -54,6 +54,8 @@ RUN_OPTIONS: dict[str, Any] = {
     "releases": [],
     "allow_downgrade": False,
     "renamed": {},
+    # The hosts that a drill is about to install.
+    "unmarked": [],
     "vpn": False,
     # The DNS names of the hosts that are down.
     "down_names": [],

@@ -32,6 +32,22 @@ def check_stopped(cluster: Cluster, found: Findings) -> None:
         )
 
 
+def check_drill(cluster: Cluster, found: Findings) -> None:
+    """The real cluster's drives outlive its installation."""
+    used = [
+        f"{name}:{drive['path']}"
+        for name, facts in cluster.nodes.items()
+        for drive in facts["drives"]
+        if name in cluster.options["unmarked"]
+        and (drive["format_json"] or not drive["mounted"] and drive["device"]["signature"])
+    ]
+    if used:
+        found.problems.append(
+            f"minio_drill is true, and {join(used)} may hold the real cluster's objects; a drill "
+            "begins on drives that are blank, or mounted and empty"
+        )
+
+
 def check_cluster_name(cluster: Cluster, found: Findings) -> None:
     by_name: dict[tuple[str, str], list[str]] = {}
     for host, facts in cluster.nodes.items():
@@ -116,6 +132,7 @@ def check_release(cluster: Cluster, found: Findings) -> None:
 
 CHECKS: tuple[Check, ...] = (
     check_stopped,
+    check_drill,
     check_cluster_name,
     check_master_secret,
     check_changed_defaults,

@@ -58,6 +58,8 @@ def survey(
     survives: int = 0,
     forget: Collection[str] | str = (),
     allow_outage: bool = False,
+    drill: bool = False,
+    vip: str = "",
 ) -> dict[str, Any]:
     """Find the hosts that are down, or that the inventory has removed or renamed.
 
@@ -68,8 +70,11 @@ def survey(
     `survives`: how many nodes may be down.
     `forget`: former members that are permanently gone.
     `allow_outage`: whether the last load balancer may be removed.
+    `drill`, `vip`: minio_drill and minio_lb_address.
 
-    Returns `problems`; `down`, the unreachable hosts; `frozen`, whether the MinIO servers must stay
+    Returns `problems`; `foreign`, whether the run must not even lock these hosts;
+    `unmarked`, the hosts that a drill has not installed yet;
+    `down`, the unreachable hosts; `frozen`, whether the MinIO servers must stay
     unchanged; `order`, the nodes in volume list order; `renamed`, new name -> old name; and
     `members`, `leaving` and `spared` (nodes of a pool that is being removed), which give each
     host's `address` and components (`parts`).
@@ -114,8 +119,11 @@ def survey(
         ]
         visited = [*in_play, *down] if results.keys() - set(in_play) else list(leaving)
         problems += _check_balancers(leaving, bool(staying) or allow_outage, visited)
+    foreign = _check_drill(seen, groups, vip) if drill else _check_real(seen)
     return {
-        "problems": problems,
+        "problems": foreign or problems,
+        "foreign": bool(foreign),
+        "unmarked": [name for name, one in seen.items() if drill and not one.get("drill")],
         "down": down,
         "frozen": needs != "all" and installed and bool(down_nodes),
         "order": list(dict.fromkeys(today.get(name, name) for name in order)),
@@ -124,6 +132,45 @@ def survey(
         "leaving": leaving,
         "spared": spared,
     }
+
+
+def _check_drill(
+    seen: Mapping[str, Facts], groups: Mapping[str, Sequence[str]], vip: str
+) -> list[str]:
+    """A drill has the real cluster's name and keys, so only the mark tells their hosts apart."""
+    used = [
+        name
+        for name, one in seen.items()
+        if (one["record"] or one["installed"]) and not one.get("drill")
+    ]
+    problems = []
+    if used:
+        problems.append(
+            f"minio_drill is true, but a cluster that no drill has installed uses {join(used)}; "
+            "give ansible_host the address of a test host "
+            "(docs/backup.md#practise-on-a-test-cluster)"
+        )
+    # While the real cluster is down or in another subnet, nothing shows that the VIP is taken.
+    if vip:
+        problems.append(
+            f"minio_drill is true, and minio_lb_address {vip} may be the real cluster's VIP; "
+            "remove that variable, because a test cluster has no VIP"
+        )
+    if groups.get("minio_old"):
+        problems.append(
+            "minio_drill is true, and the group minio_old names the hosts of a real cluster; "
+            "remove that group"
+        )
+    return problems
+
+
+def _check_real(seen: Mapping[str, Facts]) -> list[str]:
+    marked = [name for name, one in seen.items() if one.get("drill")]
+    problem = (
+        f"the test cluster of a drill uses {join(marked)}; set minio_drill: true in its inventory, "
+        "or correct ansible_host. To free its hosts, run destroy.yml with the drill's inventory"
+    )
+    return [problem] if marked else []
 
 
 def _is_dead(result: Facts) -> bool:

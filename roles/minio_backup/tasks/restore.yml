@@ -43,20 +43,26 @@
       | rejectattr('state', 'eq', 'absent') }}"
 
 - name: restore | Restore the backup
-  oracle1.minio.restore:
-    archive: "{{ minio_backup_restore_archive | expanduser | realpath if minio_backup_restore_archive | expanduser is file else __minio_backup_fetched }}"
-    key: "{{ minio_backup_restore_key }}"
-    cluster: "{{ minio_backup_restore_confirm }}"
-    overwrite: "{{ minio_backup_restore_overwrite | bool }}"
-    replication: "{{ not minio_drill | bool }}"
-  register: __minio_backup_restored
-  module_defaults:
-    group/oracle1.minio.minio: "{{ __minio_api }}"
-  delegate_to: localhost
-  run_once: true
+  ansible.builtin.import_tasks: load.yml
+
+# MinIO reads some settings only at startup, such as LDAP and notification targets. It has rejected what depends on them.
+- name: restore | Restart the nodes to load the backup's settings
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_server
+    tasks_from: restart
+    apply:
+      become: true
   vars:
-    ansible_become: false
-    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+    # A cluster that was empty has no clients yet.
+    minio_server_allow_outage: >-
+      {{ not minio_backup_restore_overwrite | bool or hostvars[inventory_hostname].minio_server_allow_outage | default(false) | bool }}
+  when: __minio_backup_restored.restore.restart_needed
+
+- name: restore | Restore what needed the restart
+  ansible.builtin.include_tasks: load.yml
+  vars:
+    __minio_backup_again: true
+  when: __minio_backup_restored.restore.restart_needed
 
 - name: restore | Show what was restored
   ansible.builtin.debug:

@@ -15,8 +15,11 @@ minio_secret_generations: {}
 # Set to true for one run after you change the master secret, so that existing users and service accounts get their new secret keys.
 minio_secret_update: false
 
-# Set to true in the inventory of a test cluster that is a copy of another one. It then gets no replication, and only reads the backup site.
+# Set to true in the inventory of a test cluster that is a copy of another one. It then refuses the real cluster, and only reads the backup site.
 minio_drill: false
+
+# The cluster's name, to confirm that it replaces the cluster that has used its replication targets and tiers. Give it with -e.
+minio_takeover_confirm: ""
 
 # The root credentials of the cluster.
 minio_server_root_user: "{{ minio_cluster_name }}-root"

@@ -36,11 +36,16 @@ argument_specs:
         default: false
       minio_drill:
         description: >-
-          Whether this is a test cluster with a copy of another cluster's inventory. C(configure.yml) and C(restore.yml) then give it no replication,
-          so it only reads the backup site.
+          Whether this is a test cluster with a copy of another cluster's inventory. The playbooks then refuse hosts and servers that no drill has
+          installed, and only read the backup site.
         type: bool
         default: false
         version_added: 1.5.0
+      minio_takeover_confirm:
+        description: The name of the cluster, to confirm that it replaces the cluster that has used its replication targets and tiers.
+        type: str
+        default: ''
+        version_added: 2.0.0
       minio_server_root_user:
         description: Name of the root user.
         type: str

@@ -67,6 +67,7 @@ __minio_api:
   # The CA bundle for API calls. It includes minio_tls_extra_authorities, because some modules also connect to replication peers.
   ca_content: "{{ __minio_ca and __minio_ca ~ '\n' ~ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"
+  drill: "{{ minio_drill | bool }}"
 # MinIO admin credentials for modules that run on the nodes. Empty if the admin is MinIO's root user: the modules then read the
 # root credentials from the running MinIO process.
 __minio_administrator: >-

@@ -4,12 +4,10 @@
     action: claim
     cluster: "{{ minio_cluster_name }}"
     standby: "{{ minio_standby | default(omit) }}"
-    keep: "{{ minio_recovery_keep | default(omit, true) }}"
+    takeover: "{{ minio_takeover_confirm }}"
     manifest: "{{ __minio_configure_parts | oracle1.minio.manifest }}"
     manifest_file: "{{ minio_configure_manifest_file or omit }}"
-  when:
-    - not minio_drill | bool
-    - __minio_configure_parts | combine(__minio_manifest_file) | string is search('replication')
+  when: __minio_configure_parts | combine(__minio_manifest_file) | string is search('replication')
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost

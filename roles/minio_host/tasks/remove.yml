@@ -85,3 +85,4 @@
   oracle1.minio.host:
     files:
       - {path: "{{ __minio_host_record_file }}", state: absent}
+      - {path: "{{ __minio_host_drill_file }}", state: absent}

@@ -82,9 +82,12 @@ __minio_host_query: >-
 
 # File in which every host stores the list of the cluster's hosts, so that a later run can find hosts that were removed from the inventory.
 __minio_host_record_file: /etc/oracle1-minio-members.json
+# This file marks the hosts of a drill's test cluster.
+__minio_host_drill_file: /etc/oracle1-minio-drill
 __minio_host_record: "{{ __minio_run | oracle1.minio.members_record(hostvars, inventory_hostname, minio_cluster_name, __minio_addresses) }}"
 # The components to uninstall from this host. Empty if the host is unreachable, or if another machine now has its address.
-__minio_host_leaves: "{{ __minio_leaves if __minio_leaver | oracle1.minio.host_is_member(inventory_hostname, minio_cluster_name, __minio_hosts) else [] }}"
+__minio_host_leaves: >-
+  {{ __minio_leaves if __minio_leaver | oracle1.minio.host_is_member(inventory_hostname, minio_cluster_name, __minio_hosts, minio_drill | bool) else [] }}
 # The role and task file that uninstall each component, in the order in which they run.
 __minio_host_steps:
   - {part: load_balancer, role: minio_lb, tasks: remove}

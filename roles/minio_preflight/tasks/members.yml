@@ -3,7 +3,8 @@
 - name: members | Find the reachable hosts and lock the cluster
   when:
     - __minio_preflight_is_due
-    - minio_lock | bool or __minio_preflight_needs != 'api'
+    # A change through the API can restart the nodes, so a drill always checks whose they are.
+    - minio_lock | bool or __minio_preflight_needs != 'api' or minio_drill | bool
   block:
     - name: members | Check the version of Ansible
       ansible.builtin.import_tasks: version.yml
@@ -16,7 +17,9 @@
       vars:
         # Ansible evaluates the loop of a skipped task, too. With minio_lock false, the hosts may not have been queried.
         __minio_down: "{{ __minio_preflight_members.down | default([]) }}"
-      when: __minio_preflight_changes
+      when:
+        - __minio_preflight_changes
+        - not __minio_preflight_members.foreign
 
     - name: members | Query the hosts again after waiting for another run's lock
       ansible.builtin.include_tasks: survey.yml

@@ -27,5 +27,6 @@
     __minio_preflight_members: >-
       {{ ansible_play_hosts | oracle1.minio.members(hostvars, groups, __minio_preflight_outside.results | default([]), cluster=minio_cluster_name,
       needs=__minio_preflight_needs, survives=__minio_topology.survives_nodes if __minio_preflight_needs == 'quorum' else 0,
-      forget=minio_forget_hosts, allow_outage=__minio_destroys is defined or minio_server_allow_outage | default(false) | bool) }}
+      forget=minio_forget_hosts, allow_outage=__minio_destroys is defined or minio_server_allow_outage | default(false) | bool,
+      drill=minio_drill | bool, vip=minio_lb_address) }}
   run_once: true # noqa: run-once[task] one cluster for all hosts

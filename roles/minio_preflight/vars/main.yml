@@ -93,6 +93,7 @@ __minio_preflight_options:
   allow_downgrade: "{{ minio_upgrade_allow_downgrade | default(false) | bool }}"
   shared_address: "{{ __minio_preflight_address }}"
   renamed: "{{ __minio_run.renamed }}"
+  unmarked: "{{ __minio_run.unmarked }}"
   vpn: "{{ minio_vpn | bool }}"
   down_names: "{{ (__minio_down | oracle1.minio.host_facts_query(hostvars, {}, __minio_down)).peers }}"
   controller: "{{ __minio_preflight_controller.controller }}"

@@ -31,7 +31,7 @@
   block:
     - name: move | compare | Compare all versions with their tags and locks
       oracle1.minio.bucket_compare:
-        target: "{{ __minio_api }}"
+        target: "{{ __minio_api | dict2items | rejectattr('key', 'eq', 'drill') | items2dict }}"
         include: [tags, locks]
         # Clients that have moved write to the new cluster first.
         ignore: [extra, etag]

@@ -4,6 +4,7 @@
     action: "{{ __minio_recovery_step }}"
     cluster: "{{ minio_cluster_name }}"
     standby: "{{ minio_standby }}"
+    takeover: "{{ minio_takeover_confirm }}"
     keep: "{{ minio_recovery_keep | default(omit, true) }}"
     path: "{{ lookup('oracle1.minio.preflight_options', answer='minio_retrieve_path') }}"
     read: "{{ lookup('oracle1.minio.preflight_options', answer='minio_recovery_read') }}"

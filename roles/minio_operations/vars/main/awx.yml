@@ -1,7 +1,11 @@
 ---
 # The job templates that playbooks/awx.yml creates, with their surveys. A survey question without a default is required.
 __minio_awx_templates:
-  - {name: Site, playbook: site, about: Apply the whole inventory. Changes only what differs.}
+  - name: Site
+    playbook: site
+    about: Apply the whole inventory. Changes only what differs.
+    survey:
+      - &takeover {variable: minio_takeover_confirm, question: "Only if this cluster replaces a lost one: what is its name?", default: ""}
   - {name: Preflight, playbook: preflight, about: Validate variables and hosts. Changes nothing.}
   - {name: Configure, playbook: configure, about: "Buckets, policies and accounts from the manifest."}
   - {name: Verify, playbook: verify, about: "Check every node, then write an object and read it back."}
@@ -51,6 +55,7 @@ __minio_awx_templates:
     survey:
       - {variable: minio_backup_restore_archive, question: "Which archive?"}
       - {variable: minio_backup_restore_confirm, question: "To confirm, what is the cluster's name?"}
+      - *takeover
   - name: Resync
     playbook: resync
     dry_run: true
@@ -74,8 +79,8 @@ __minio_awx_templates:
       - &keep {variable: minio_recovery_keep, question: "Only if an earlier job has asked: keep primary, standby or both?", default: ""}
       - &read {variable: minio_recovery_read, question: "Read which bucket, bucket/prefix/ or bucket/key in full? / is all.", default: ""}
   - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*read]}
-  - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true, survey: [*keep]}
-  - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site.", survey: [*keep]}
+  - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true, survey: [*keep, *takeover]}
+  - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site.", survey: [*keep, *takeover]}
   - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover.", survey: [*keep]}
   - name: Rotate the CA
     playbook: rotate_ca

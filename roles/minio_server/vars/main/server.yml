@@ -77,6 +77,10 @@ __minio_server_opts:
   # Log one JSON object per line. Errors would otherwise span many lines of the journal.
   - --json
   - "{{ '--config ' ~ __minio_server_config_file if __minio_server_uses_config else '' }}"
+# A drill sends nothing to the real cluster's receivers, and does not share its etcd.
+__minio_server_settings: >-
+  {{ minio_server_settings | dict2items | rejectattr('key', 'match', 'MINIO_(NOTIFY|AUDIT|LOGGER|ETCD)_(?!.*_(?i:drill)$)') | items2dict
+  if minio_drill | bool else minio_server_settings }}
 __minio_server_own:
   MINIO_ROOT_USER: "{{ minio_server_root_user }}"
   MINIO_ROOT_PASSWORD: "{{ minio_server_root_password }}"
@@ -101,6 +105,8 @@ __minio_server_own:
   # MinIO's idle timeout (30 seconds by default) is set above nginx's client timeout, so that only nginx ends an idle transfer.
   MINIO_IDLE_TIMEOUT: "{{ none if 'MINIO_IDLE_TIMEOUT' in minio_server_settings else (__minio_client_timeout | int + 30) ~ 's' }}"
   MINIO_UPDATE: "off"
+  # The mark of a test cluster. The admin API shows it, and the modules of a drill refuse a server without it.
+  MINIO_DRILL: "{{ 'on' if minio_drill | bool else none }}"
   # Checksum of MinIO's configuration file. MinIO ignores this variable; the role reads it from the running process to see whether a restart is needed.
   ORACLE1_CONFIG_REVISION: "{{ __minio_server_config | to_json | hash('sha256') if __minio_server_uses_config else none }}"
   # Checksum of the trusted CA certificates, which MinIO loads only at startup. The role reads it from the running process to see whether a restart is needed.
