@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from pathlib import Path
 
@@ -13,16 +14,20 @@ import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.client import Client, Connection
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Rejected
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import key_list, reading
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import key_list
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.versions import (
     Bucket,
     Labels,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import proof
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites as recovery
-from tests.modules.backup_sites import NAME, SAMPLE, SECRET, Backup, kms, sites
+from tests.modules.backup_sites import NAME, SAMPLE, SECRET, Backup, kms, rot, sites
 from tests.support import ROOT
-from tests.support.collection.modules import module
+from tests.support.builds import patched, released
+from tests.support.collection.modules import account, module
+from tests.support.collection.playbooks import MASTER, play
+from tests.support.network import self_signed
+from tests.support.nodes import Nodes
 from tests.support.replicas import version_ids
 from tests.support.s3 import must
 from tests.support.waiting import until
@@ -87,9 +92,16 @@ def test_lock_of_a_copy_may_be_stricter_or_longer(ours, theirs, weaker) -> None:
     assert proof.is_weaker(copy, own) == weaker
 
 
-def test_archive_class_is_no_bit_rot() -> None:
-    error = Rejected("The operation is not valid for the storage class", "InvalidObjectState", 403)
-    assert reading.cause_of(error) is reading.Cause.ARCHIVE
+@pytest.mark.nightly
+def test_archived_version_is_named_and_not_counted_as_read(backup: Backup, monkeypatch) -> None:
+    def archived(*_arguments):
+        """Only a cloud provider has an archive class."""
+        raise Rejected("Not valid for the object's storage class", "InvalidObjectState", 403)
+
+    backup.put("key")
+    monkeypatch.setattr(Bucket, "chunks", archived)
+    assert re.search(f"have gaps.* 0 read.*archive class.*{NAME}/key", backup.step("compare"))
+    assert backup.resync() == ""
 
 
 def test_undo_changes_only_keys_that_were_typed_or_listed(backup: Backup, monkeypatch) -> None:
@@ -177,3 +189,80 @@ def test_version_that_only_the_cluster_keeps_is_named(backup: Backup) -> None:
     assert backup.resync() == ""
     assert version_ids(backup.site, f"/{NAME}") == ids[::-1]
     assert "are complete" in backup.step("compare")
+
+
+def run_site_on(backup: Backup, executable: str) -> None:
+    backup.site.kill(1)
+    backup.site.executable = executable
+    backup.site.start(1)
+
+
+@pytest.mark.nightly
+def test_sse_c_is_read_and_each_remedy_for_it_works(backup: Backup, tmp_path: Path) -> None:
+    backup.cluster.kill(1)
+    # SSE-C needs TLS.
+    with Nodes(
+        backup.cluster.directory, 1, 3, environment=kms("A"), certs=self_signed(tmp_path / "certs")
+    ) as secure:
+        sealed = {"SSECustomerAlgorithm": "AES256", "SSECustomerKey": "k" * 32}
+        s3 = secure.endpoint().boto3()
+        ids = [
+            s3.put_object(Bucket=NAME, Key=key, Body=os.urandom(size), **sealed)["VersionId"]
+            for key, size in (("empty", 0), ("large", 3 << 20))
+        ]
+        until("the copies", lambda: version_ids(backup.site, f"/{NAME}") == ids)
+    backup.cluster.start(1)
+    run_site_on(backup, released("1.5.0"))
+    assert re.search("cannot read 2 of 2.*Update that site", backup.step("compare"))
+    run_site_on(backup, patched())
+    assert "are complete: 2 versions compared, 2 read" in backup.step("compare")
+
+    rot(backup.site, "large")
+    for said in (backup.step("compare"), backup.step("repair", damaged="/")):
+        assert re.search(f"{NAME}/large.*Delete that version", said)
+    must(backup.site.delete(1, f"/{NAME}/large", versionId=ids[1]))
+    assert backup.resync() == ""
+    assert "are complete: 2 versions compared, 2 read" in backup.step("compare")
+
+
+@pytest.mark.nightly
+def test_weaker_lock_mode_fails_until_its_remedy(backup: Backup) -> None:
+    run_site_on(backup, released("1.5.0"))
+    backup.lose_cluster()  # A bucket gets object lock only when it is created.
+    backup.configure(object_lock=True)
+    backup.put(
+        "key",
+        x_amz_object_lock_mode="GOVERNANCE",
+        x_amz_object_lock_retain_until_date="2095-01-01T00:00:00Z",
+    )
+    stricter = {"Mode": "COMPLIANCE", "RetainUntilDate": "2090-01-01T00:00:00Z"}
+    backup.cluster.s3().put_object_retention(
+        Bucket=NAME, Key="key", Retention=stricter, BypassGovernanceRetention=True
+    )
+    until("its status", lambda: b"COMPLETED" in listing(backup))
+    assert re.search(r"key \(locks: COMPLIANCE.*GOVERNANCE.*update", backup.step("compare"))
+    run_site_on(backup, patched())
+    assert backup.resync() == ""
+    assert "are complete" in backup.step("compare")
+
+
+@pytest.mark.nightly
+def test_repair_by_the_tasks_starts_no_full_resync(backup: Backup, tmp_path: Path) -> None:
+    backup.put("key", body := os.urandom(1 << 20))
+    rot(backup.site, "key")
+    tasks = {"name": "oracle1.minio.minio_operations", "tasks_from": "resync"}
+    output = play(
+        tmp_path,
+        [{"ansible.builtin.include_role": tasks}],
+        None,
+        environment={},
+        **{f"minio_api_{name}": value for name, value in account(backup.cluster).items()},
+        minio_master_secret=MASTER,
+        minio_tls_source="none",
+        minio_configure_manifest=backup.manifest,
+        minio_resync_damaged=f"{NAME}/key",
+    )
+    assert "1 repairs were made" in output
+    assert backup.site.get(1, f"/{NAME}/key").body == body
+    status = module(backup.cluster, "replication_resync", action="status")["replication_resync"]
+    assert [target["state"] for target in status["targets"]] == ["none"]
