@@ -58,7 +58,7 @@ func dueExpiries(rules *lifecycle.Evaluator, copies []storedVersion, versioned b
 	for i, found := range events {
 		expiry := dueExpiry{expiryRemoves, found, versions[i], byID[visible[i].VersionID]}
 		switch action := found.Action; {
-		case !action.Delete():
+		case !action.Delete(), len(visible) == 1 && markerIsOnItsWay(visible[0]):
 			continue
 		case action.DeleteAll():
 			expiry.copies = copies

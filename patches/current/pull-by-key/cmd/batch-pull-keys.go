@@ -12,15 +12,11 @@ import (
 	"time"
 
 	"github.com/minio/minio-go/v7"
-	"github.com/minio/minio/internal/bucket/replication"
 	"github.com/minio/minio/internal/config/storageclass"
 	xhttp "github.com/minio/minio/internal/http"
 )
 
 const (
-	// pullMissingAPIVersion asks for a job that only adds the versions that the bucket lacks.
-	// Other builds reject it, so a caller cannot get their unordered job by mistake.
-	pullMissingAPIVersion = "v1-missing"
 	// A pull waits for the network and for drives, not for CPUs.
 	leastPullWorkers = 16
 	pullHeartbeat    = 5 * time.Second
@@ -38,27 +34,14 @@ func (r *BatchJobReplicateV1) pullKey(ctx context.Context, api ObjectLayer, sour
 	stored, blocked := storedVersions(ctx, api, r.Target.Bucket, key)
 	// Below a prefix, "/a" and "b/../a" would become "a".
 	blocked = cmp.Or(checkPutObjectArgs(ctx, r.Target.Bucket, listed[0].Name), blocked)
-	if r.APIVersion == pullMissingAPIVersion && len(stored) == 0 && !slices.ContainsFunc(listed, func(v ObjectInfo) bool { return !v.DeleteMarker }) {
-		return // These delete markers would hide nothing.
-	}
 	separateTimes(listed, stored)
-	var lonely *ObjectInfo
 	for _, version := range listed {
 		err := blocked
 		if id, due := r.placeVersion(version, key, stored); err == nil && due {
 			err = r.ReplicateFromSource(ctx, api, source, version, id)
 		}
-		switch {
-		case version.DeleteMarker && err != nil:
+		if version.DeleteMarker && err != nil {
 			blocked = cmp.Or(blocked, errPullMarkerFailed)
-		case version.DeleteMarker && version.IsLatest && r.APIVersion == pullMissingAPIVersion:
-			lonely = &version
-		case !version.DeleteMarker && lonely != nil && err == nil:
-			// A lifecycle rule can remove a delete marker while it has no version below it.
-			if !slices.ContainsFunc(stored, func(v ObjectInfo) bool { return !v.DeleteMarker }) {
-				err = r.ReplicateFromSource(ctx, api, source, *lonely, lonely.VersionID)
-			}
-			lonely = nil
 		}
 		done(version, err)
 	}
@@ -112,9 +95,6 @@ func (r *BatchJobReplicateV1) placeVersion(version ObjectInfo, key string, store
 		id = version.VersionID
 	}
 	at := indexOfVersion(stored, id)
-	if at >= 0 && r.APIVersion == pullMissingAPIVersion {
-		return id, false
-	}
 	isNull := cmp.Or(id, nullVersionID) == nullVersionID
 	if !isNull || at < 0 || isDirObject(key) || !globalBucketVersioningSys.PrefixEnabled(r.Target.Bucket, key) {
 		return id, true
@@ -124,11 +104,6 @@ func (r *BatchJobReplicateV1) placeVersion(version ObjectInfo, key string, store
 		size, _ := v.GetActualSize()
 		return sameMillisecond(v.ModTime, version.ModTime) && v.DeleteMarker == version.DeleteMarker && size == version.Size
 	})
-}
-
-// restoresReplica says whether the job takes back a replica, which gets no lock that its original did not have.
-func (r *BatchJobReplicateV1) restoresReplica(version ObjectInfo) bool {
-	return r.APIVersion == pullMissingAPIVersion && version.UserDefined[xhttp.AmzBucketReplicationStatus] == replication.Replica.String()
 }
 
 // completeMetadata adds what a listing omits, and removes what describes only the source's storage.

@@ -70,7 +70,11 @@ func (u replicaUpdate) apply(meta map[string]string, now time.Time) {
 		setStamp(meta, ObjectLockLegalHoldTimestamp, u.holdAt)
 	}
 	if u.replacesRetention(meta, now) {
+		longest := objectlock.LongestRetention(meta)
 		setRetention(meta, u.retention.Mode, u.retention.RetainUntilDate.Time)
+		if keepVersions && longest.After(now) && longest.After(u.retention.RetainUntilDate.Time) {
+			objectlock.GovernUntil(meta, longest)
+		}
 		setStamp(meta, ObjectLockRetentionTimestamp, u.retentionAt)
 	}
 }
@@ -82,12 +86,12 @@ func (u replicaUpdate) replacesRetention(meta map[string]string, now time.Time) 
 	}
 	_, everSet := meta[strings.ToLower(xhttp.AmzObjectLockMode)]
 	switch {
-	case keepVersions && stored.RetainUntilDate.After(now) && u.retention.RetainUntilDate.Before(stored.RetainUntilDate.Time):
-		return false // On a backup site, GOVERNANCE binds the source, too.
 	case binding(stored):
 		return binding(u.retention) && u.retention.RetainUntilDate.After(stored.RetainUntilDate.Time)
 	case binding(u.retention):
 		return true
+	case keepVersions && stored.RetainUntilDate.After(now) && u.retention.RetainUntilDate.Before(stored.RetainUntilDate.Time):
+		return false // On a backup site, GOVERNANCE binds the source, too.
 	case !everSet: // Other builds drop the retention, and keep its time.
 		return u.retention.Mode.Valid()
 	}

@@ -18,7 +18,7 @@ import (
 // The caller holds the key's lock.
 func repairsVersion(ctx context.Context, bucket, object, versionID string, meta map[string]string, opts ObjectOptions) bool {
 	pools, ok := newObjectLayerFn().(*erasureServerPools)
-	if !ok || !isReplicaWrite(meta) {
+	if !ok || !isReplicaWrite(meta) && !isRetrieval(ctx) {
 		return false
 	}
 	versionID = cmp.Or(versionID, nullVersionID)

@@ -27,8 +27,15 @@ type pulledWrite struct {
 	compressed bool
 }
 
+// pullRules is what differs between pulled versions.
+type pullRules struct {
+	encryption http.Header // The headers that choose it. It gets the bucket's default if there are none.
+	keepsLocks bool        // It gets no default retention.
+	multipart  bool
+}
+
 // beginPull checks the quota, and adds the metadata of the bucket's retention and encryption to opts.
-func beginPull(ctx context.Context, bucket, object string, source minio.ObjectInfo, replica, multipart bool, opts *ObjectOptions) (pulledWrite, error) {
+func beginPull(ctx context.Context, bucket, object string, source minio.ObjectInfo, rules pullRules, opts *ObjectOptions) (pulledWrite, error) {
 	if err := checkQuotaOfKey(ctx, bucket, object, source.Size); err != nil {
 		return pulledWrite{}, err
 	}
@@ -43,10 +50,13 @@ func beginPull(ctx context.Context, bucket, object string, source minio.ObjectIn
 	if !lock.LockEnabled {
 		maps.DeleteFunc(opts.UserDefined, func(name, _ string) bool { return stringsHasPrefixFold(name, "x-amz-object-lock-") })
 	}
-	if lock.Validity > 0 && !replica && !objectlock.GetObjectRetentionMeta(opts.UserDefined).Mode.Valid() {
+	if lock.Validity > 0 && !rules.keepsLocks && !objectlock.GetObjectRetentionMeta(opts.UserDefined).Mode.Valid() {
 		setRetention(opts.UserDefined, lock.Mode, UTCNow().Add(lock.Validity))
 	}
-	request := (&http.Request{Header: http.Header{}}).WithContext(ctx)
+	if crypto.SSEC.IsRequested(rules.encryption) {
+		return pulledWrite{}, nil // It arrives as ciphertext.
+	}
+	request := (&http.Request{Header: rules.encryption}).WithContext(ctx)
 	config, _ := globalBucketSSEConfigSys.Get(bucket)
 	config.Apply(request.Header, sse.ApplyOptions{AutoEncrypt: globalAutoEncryption})
 	if kind := opts.UserDefined[xhttp.AmzServerSideEncryption]; kind != "" && GlobalKMS != nil && !crypto.Requested(request.Header) {
@@ -65,7 +75,7 @@ func beginPull(ctx context.Context, bucket, object string, source minio.ObjectIn
 	if err := setEncryptionMetadata(request, bucket, object, opts.UserDefined); err != nil {
 		return pulledWrite{}, err
 	}
-	if multipart {
+	if rules.multipart {
 		opts.UserDefined[crypto.MetaMultipart] = ""
 	}
 	key, err := decryptObjectMeta(nil, bucket, object, opts.UserDefined)

@@ -295,14 +295,19 @@ func (m *keyMove) copyMetadata(ctx context.Context, versions []movingVersion) er
 }
 
 func (m *keyMove) copyMarker(ctx context.Context, target *erasureObjects, version storedVersion) error {
-	marker := FileInfo{Name: m.object, VersionID: version.VersionID, ModTime: version.ModTime, Deleted: true, ReplicationState: version.ReplicationState}
+	marker := FileInfo{Name: m.object, VersionID: version.VersionID, ModTime: version.ModTime, ReplicationState: version.ReplicationState}
+	return target.writeMarker(ctx, m.bucket, marker, len(version.Metadata) > 0)
+}
+
+// writeMarker stores a delete marker with its ID and time, also for a key without versions. The caller holds the key's lock.
+func (er *erasureObjects) writeMarker(ctx context.Context, bucket string, marker FileInfo, withState bool) error {
 	// With MarkDeleted, a drive keeps a marker of this ID. An older null marker must be replaced instead.
-	marker.MarkDeleted = version.VersionID != ""
+	marker.Deleted, marker.MarkDeleted = true, marker.VersionID != ""
 	marker.SetTierFreeVersionID(mustGetUUID())
-	err := target.deleteObjectVersion(ctx, m.bucket, m.object, marker, true)
-	if err == nil && len(version.Metadata) > 0 {
+	err := er.deleteObjectVersion(ctx, bucket, marker.Name, marker, true)
+	if err == nil && withState {
 		// A marker that creates the key's xl.meta is stored without its replication state.
-		err = target.deleteObjectVersion(ctx, m.bucket, m.object, marker, true)
+		err = er.deleteObjectVersion(ctx, bucket, marker.Name, marker, true)
 	}
 	return err
 }
