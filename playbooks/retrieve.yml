@@ -1,14 +1,14 @@
 ---
-# Bring back an object or a bucket from its replica, with all versions and locks (docs/backup.md).
-#   ansible-playbook playbooks/retrieve.yml -i inventories/prod -e minio_retrieve_path=oracle1-backups/report.pdf
-- name: Bring back objects from their replica
+# Bring back an object or a bucket as it is on its replica, or as it was at a time (docs/backup.md).
+#   ansible-playbook playbooks/retrieve.yml -i inventories/prod -e minio_retrieve_path=oracle1-backups/report.pdf [-e minio_retrieve_time=2026-01-31T13:55+01:00]
+- name: Bring back objects
   hosts: minio_server
   strategy: linear
   gather_facts: false
   become: false
   any_errors_fatal: true
   tasks:
-    - name: Copy the missing versions
+    - name: Plan the restore, and carry it out
       ansible.builtin.import_role:
         name: oracle1.minio.minio_operations
         tasks_from: recovery

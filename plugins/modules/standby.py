@@ -65,6 +65,21 @@ options:
     description: What V(retrieve) brings back.
     type: str
     default: ""
+  time:
+    description: The time whose versions V(retrieve) brings back. Empty for now.
+    type: str
+    default: ""
+    version_added: 2.0.0
+  history:
+    description: Whether V(retrieve) brings back all versions and delete markers.
+    type: bool
+    default: false
+    version_added: 2.0.0
+  newer:
+    description: Whether V(retrieve) is to V(restore) or V(skip) a replica's version that is newer than the primary's.
+    type: str
+    default: ""
+    version_added: 2.0.0
   read:
     description: What V(compare) downloads from the replica, and V(retrieve) from the primary.
     type: str

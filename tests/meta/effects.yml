@@ -286,6 +286,9 @@ failover minio_operations:
   - [minio_resync_confirm, 2-keys-0a1b2c3d, standby.confirm, 2-keys-0a1b2c3d]
   - [minio_recovery_read, photos/, standby.read, photos/]
   - [minio_retrieve_path, photos/a, standby.path, photos/a]
+  - [minio_retrieve_time, "2026-01-31T13:55Z", standby.time, "2026-01-31T13:55Z"]
+  - [minio_retrieve_history, true, standby.history, true]
+  - [minio_retrieve_newer, skip, standby.newer, skip]
 
 rewind minio_operations:
   - [minio_rewind_key, a, bucket_rewind.key, a]

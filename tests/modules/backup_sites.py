@@ -16,6 +16,7 @@ import yaml
 
 from tests.support import ROOT
 from tests.support.collection.modules import account, execute, module
+from tests.support.network import self_signed
 from tests.support.nodes import Nodes
 from tests.support.replicas import version_ids
 from tests.support.s3 import must
@@ -26,6 +27,7 @@ GUIDE, SECRET, NAME = (
     "the-replicators-secret",
     "oracle1-backups",
 )
+SSE_C = {"SSECustomerAlgorithm": "AES256", "SSECustomerKey": "k" * 32}
 SAMPLE = ROOT / "inventories/backup/group_vars/all"
 
 
@@ -71,21 +73,22 @@ class Backup:
         listed = s3.list_object_versions(Bucket=NAME)
         for item in listed["Versions"]:
             where = {"Bucket": NAME, "Key": item["Key"], "VersionId": item["VersionId"]}
-            got = s3.get_object(**where)
+            key = SSE_C if item["Key"].startswith("sse-c/") else {}
+            got = s3.get_object(**where, **key, ChecksumMode="ENABLED")
             item |= {
                 name: got[name]
                 for name in got
-                if re.match("Content|Meta|ObjectLock|ServerSide|Expires", name)
+                if re.match("Checksum|Content|Meta|ObjectLock|ServerSide|Expires", name)
             }
             item |= {
                 "body": hash(got["Body"].read()),
                 "tags": s3.get_object_tagging(**where)["TagSet"],
             }
-        return listed["Versions"] + listed["DeleteMarkers"]
+        return listed["Versions"] + listed.get("DeleteMarkers", [])
 
     def lose_cluster(self) -> None:
         """Start the cluster again with empty drives."""
-        self.cluster.kill(1)
+        self.cluster.kill(*self.cluster.processes)
         shutil.rmtree(self.cluster.directory)
         self.cluster.__enter__()
 
@@ -112,10 +115,22 @@ def rot(nodes: Nodes, key: str) -> None:
 
 
 @contextlib.contextmanager
-def sites(folder: Path, ours: Mapping[str, str], theirs: Mapping[str, str]) -> Iterator[Backup]:
+def sites(
+    folder: Path, ours: Mapping[str, str], theirs: Mapping[str, str], tls: bool = False, **layout
+) -> Iterator[Backup]:
+    """layout: arguments of the cluster's Nodes."""
     settings = yaml.safe_load((SAMPLE / "main.yml").read_text())["minio_server_settings"]
+    certs = self_signed(folder / "certs") if tls else None
+    layout = {"count": 1, "drives": 3, **layout}
     with (
-        Nodes(folder / "a", 1, 3, environment=ours) as cluster,
-        Nodes(folder / "b", 1, 1, standalone=["drive"], environment={**theirs, **settings}) as site,
+        Nodes(folder / "a", environment=ours, certs=certs, **layout) as cluster,
+        Nodes(
+            folder / "b",
+            1,
+            1,
+            standalone=["drive"],
+            environment={**theirs, **settings},
+            certs=certs,
+        ) as site,
     ):
         yield Backup(cluster, site)

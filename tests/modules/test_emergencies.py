@@ -193,7 +193,7 @@ def backup(tmp_path: Path):
 def test_file_comes_back_while_a_host_is_down(backup: Backup, accident: str) -> None:
     nodes, heading = backup.cluster, "A file was deleted or overwritten"
     good = backup.put("report.pdf", b"good")
-    time.sleep(1)  # mc prints whole seconds.
+    then = nodes.get(1, f"/{NAME}", versions="").one("LastModified")
     if accident == "deleted":
         must(nodes.delete(1, KEY))
         until("the replica's delete marker", lambda: backup.site.get(1, KEY).status == 404)
@@ -202,12 +202,8 @@ def test_file_comes_back_while_a_host_is_down(backup: Backup, accident: str) -> 
     if accident == "purged":
         must(nodes.delete(1, KEY, versionId=good))
     nodes.kill(3)
-    listing, _rewind, retrieve = commands(heading)
-    if accident == "purged":
-        assert good not in typed(nodes, listing)
-        typed(nodes, retrieve, minio_configure_manifest=backup.manifest)
-    (then,) = re.findall(rf"\[(.+?)\].*{good}", typed(nodes, listing))
-    typed(nodes, commands(heading, {"2026-01-31 13:55:02 UTC": then})[1])
+    (retrieve,) = commands(heading, {"2026-01-31T13:55+01:00": then})
+    typed(nodes, retrieve, minio_configure_manifest=backup.manifest)
     assert must(nodes.get(1, KEY)).body == b"good"
     assert eventually(lambda: backup.site.get(1, KEY).body == b"good")
     typed(

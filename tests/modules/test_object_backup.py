@@ -5,30 +5,24 @@
 
 from __future__ import annotations
 
-import io
 import json
 import os
 import re
 import subprocess
-from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import reading
-from ansible_collections.oracle1.minio.plugins.module_utils._recovery import pull
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites as recovery
 from ansible_collections.oracle1.minio.plugins.module_utils._report.page import copies_table
 from tests.modules.backup_sites import GUIDE, NAME, SECRET, Backup, kms, rot, sites
-from tests.modules.test_compare import ODD_KEYS
 from tests.modules.test_rewind import DESCRIBED, Versioned
 from tests.support.collection.modules import account, execute, module
 from tests.support.packages import program
 from tests.support.replicas import version_ids
 from tests.support.s3 import TAGS, must
 from tests.support.waiting import eventually, until
-
-LEGAL_HOLD = b"<LegalHold><Status>ON</Status></LegalHold>"
 
 
 @pytest.fixture
@@ -43,52 +37,7 @@ def test_steps_without_another_site_say_what_is_missing(backup: Backup) -> None:
         assert "minio_standby lacks" in backup.step(action)
     backup.manifest = {}
     for action in ("compare", "retrieve"):
-        assert "replicates no bucket" in backup.step(action)
-
-
-def test_lost_cluster_gets_all_versions_back_with_ids_times_tags_and_locks(backup: Backup) -> None:
-    backup.configure(object_lock=True)
-    s3, now = backup.cluster.s3(), datetime.now(timezone.utc)
-    for key in (*ODD_KEYS, "twice", "twice", "deleted"):
-        s3.put_object(
-            Bucket=NAME, Key=key, Body=os.urandom(9 * (key[-1] != "/")), Expires=now, **DESCRIBED
-        )
-    s3.delete_object(Bucket=NAME, Key="deleted")
-    for name, more in (("plain", {}), ("sealed", {"ServerSideEncryption": "AES256"})):
-        for size in (0, 3 << 20, 9 << 20):
-            s3.upload_fileobj(
-                io.BytesIO(os.urandom(size)), NAME, f"{name}/{size}", DESCRIBED | more
-            )
-    lock = {"ObjectLockMode": "COMPLIANCE", "ObjectLockRetainUntilDate": now + timedelta(9)}
-    s3.put_object(Bucket=NAME, Key="locked", Body=b"x", **lock)
-    assert "are complete" in backup.step("compare")
-    s3.put_object_legal_hold(Bucket=NAME, Key="twice", LegalHold={"Status": "ON"})
-    until(
-        "the hold",
-        lambda: "x-amz-object-lock-legal-hold" in backup.site.get(1, f"/{NAME}/twice").headers,
-    )
-    before = backup.state()
-
-    backup.lose_cluster()
-    assert "run configure.yml first" in backup.step("retrieve", path="/")
-    backup.configure()
-    assert f"{len(before)} versions would come back" in backup.step("retrieve", True, path="/")
-    assert backup.step("retrieve", path=f"{NAME}/plain/") == "3 versions came back."
-    assert "1 of their keys end with a delete marker" in backup.step("retrieve", path="/")
-    assert backup.state() == before
-    assert "has all these versions" in backup.step("retrieve", path=NAME)
-    assert "are complete" in backup.step("compare")
-
-
-@pytest.mark.nightly
-@pytest.mark.parametrize("lost", ["*/part.1", "xl.meta"])
-def test_object_that_too_few_drives_have_comes_back(backup: Backup, lost: str) -> None:
-    backup.configure()
-    version = backup.put("key", body := os.urandom(1 << 20))
-    for drive in (1, 2):
-        next((backup.cluster.drive(1, drive) / NAME / "key").glob(lost)).write_bytes(b"rot")
-    assert backup.step("retrieve", path=f"{NAME}/key") == "1 versions came back."
-    assert backup.cluster.get(1, f"/{NAME}/key", versionId=version).body == body
+        assert "replicates no bucket" in backup.step(action, path="/")
 
 
 @pytest.mark.nightly
@@ -110,7 +59,7 @@ def test_root_of_the_cluster_removes_nothing_from_the_backup(backup: Backup) -> 
         assert sent.status == 403
     backup.bucket["replication"][0]["deletes"] = False
     backup.configure()
-    assert backup.step("retrieve", path=NAME) == "1 versions came back."
+    assert "Came back: 1 keys" in backup.step("retrieve", path=NAME)
     # No retry of the refused removal may take it away again.
     assert not eventually(lambda: backup.cluster.get(1, f"/{NAME}/key").body != b"good", 70)
     assert version_ids(backup.cluster, f"/{NAME}") == [version]
@@ -137,9 +86,10 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     assert re.search(f"{NAME}.*only some keys.*probe.*no replica", table)
 
     must(cluster.delete(1, f"/{NAME}/db/undone", versionId=backup.put("db/undone", b"bad")))
-    assert f"newer change of {NAME}/db/undone. Nothing" in backup.step("retrieve", path=NAME)
-    assert "1 versions came back. 1 keys were left out" in backup.step(
-        "retrieve", path=NAME, keep="primary"
+    assert f"on a replica: {NAME}/db/undone (here" in backup.step("retrieve", path=NAME)
+    assert re.search(
+        "Came back: 1 keys.*were skipped: .*db/undone",
+        backup.step("retrieve", path=NAME, newer="skip"),
     )
     assert "End a prefix with a slash" in backup.step("retrieve", path=f"{NAME}/db")
     assert "db/undone (current" in backup.step("compare")
@@ -247,52 +197,11 @@ def test_damage_outside_the_sample_is_found_by_a_full_read(backup: Backup, monke
     backup.put("dir/key", body := os.urandom(1 << 20))
     rot(backup.cluster, "dir/key")
     assert "listed, not read" in backup.step("retrieve", path=NAME)
-    assert backup.step("retrieve", path=NAME, read=f"{NAME}/dir/") == "1 versions came back."
+    assert "Came back: 1 keys" in backup.step("retrieve", path=NAME, read=f"{NAME}/dir/")
     assert backup.cluster.get(1, f"/{NAME}/dir/key").body == body
     rot(backup.site, "dir/key")
     assert "0 read" in backup.step("compare")
     assert "cannot read 1 of 1" in backup.step("compare", read=f"{NAME}/dir/")
-
-
-@pytest.mark.nightly
-@pytest.mark.parametrize("by_job", [True, False])
-def test_restore_continues_past_damage_and_counts_what_has_arrived(
-    backup: Backup, monkeypatch: pytest.MonkeyPatch, by_job: bool
-) -> None:
-    if not by_job:
-        monkeypatch.setattr(pull, "API_VERSION", "unknown")
-    backup.configure()
-    for key in ("damaged", "held", "sound"):
-        backup.put(key)
-    newest = backup.put("damaged", os.urandom(4 << 20))
-    rot(backup.site, "damaged")
-    must(backup.site.set(1, f"/{NAME}/held", "legal-hold", LEGAL_HOLD))
-    backup.lose_cluster()
-    backup.configure()
-    said = backup.step("retrieve", path="/")
-    assert re.search(
-        f"3 versions came back.*These 1 have not: {NAME}/damaged .version {newest}", said
-    )
-    assert "serves another version" in said and ("controller has copied" not in said) == by_job
-    assert {backup.cluster.get(1, f"/{NAME}/{key}").body for key in ("held", "sound")} == {b"good"}
-    assert not json.loads(backup.cluster.get(1, "/minio/admin/v3/list-jobs").body)["jobs"]
-    assert re.search("0 versions came back.*These 1 have not", backup.step("retrieve", path="/"))
-
-
-@pytest.mark.nightly
-def test_versions_that_expire_again_are_not_counted(backup: Backup) -> None:
-    backup.configure()
-    for year in (2020, 2021):
-        backup.put("key", x_minio_source_mtime=f"{year}-01-01T00:00:00Z")
-    backup.put("odd", **{"x-amz-meta-no+xml": "name"})
-    assert "are complete" in backup.step("compare")
-    backup.lose_cluster()
-    backup.configure(lifecycle=[{"id": "old", "noncurrent_expire_days": 30}])
-    said = backup.step("retrieve", path="/")
-    assert "have not" not in said
-    until("the expiry", lambda: len(version_ids(backup.cluster, f"/{NAME}")) == 2, 90)
-    assert int(said.split()[0]) == 3 - ("1 keys have expired again" in said)
-    assert backup.cluster.get(1, f"/{NAME}/odd").headers["x-amz-meta-no+xml"] == "name"
 
 
 @pytest.mark.nightly
@@ -310,7 +219,7 @@ def test_key_that_only_the_cluster_has_deleted_is_a_difference(backup: Backup) -
     backup.put("undone")
     must(cluster.delete(1, f"/{NAME}/undone"))
     must(cluster.delete(1, f"/{NAME}/undone", versionId=backup.put("undone", b"bad")))
-    assert f"newer change of {NAME}/undone" in backup.step("retrieve", path=NAME)
+    assert f"on a replica: {NAME}/undone (here: deleted" in backup.step("retrieve", path=NAME)
     assert re.search(
         r"logs/early \(missing: delete marker.*suspended \(current.*undone \(current",
         backup.step("compare"),

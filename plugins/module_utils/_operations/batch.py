@@ -305,13 +305,13 @@ def _running(client: Client, kind: str, definition: Mapping[str, Any]) -> dict[s
             continue
         job = look(client, entry["id"], entry)
         if job["state"] in LIVE:
-            other = described(client, entry["id"])[kind]
+            other = _described(client, entry["id"])[kind]
             if _places(kind, other) == _places(kind, definition):
                 return job
     return None
 
 
-def described(client: Client, name: str) -> Mapping[str, Any]:
+def _described(client: Client, name: str) -> Mapping[str, Any]:
     if not HAS_YAML:
         raise NotPossible(
             "PyYAML is needed to compare the job with running jobs: install PyYAML, or set "

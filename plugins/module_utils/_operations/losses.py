@@ -15,6 +15,7 @@ SHOWN = 10
 MARKER = "which is served again without its delete marker"
 # mc first reads the metadata, which fails if the drives have different null versions.
 WITHOUT_MC = "; if mc cannot read it, use `aws s3api delete-object --version-id null`"
+DELETE_AGAIN = "if the key is served now, delete it again"
 # A problem of the module heal, for a version without read quorum.
 UNREADABLE = re.compile(
     r"([^.].*?)(?: \(version (\S+)\))?: Storage resources are insufficient for the read"
@@ -22,12 +23,13 @@ UNREADABLE = re.compile(
 
 
 def retrieve(path: str) -> str:
-    """Return the playbook and its argument, quoted for a shell."""
+    """Return the playbook and its arguments, quoted for a shell. The version may be an old one."""
+    command = "retrieve.yml -e minio_retrieve_history=true -e"
     if re.fullmatch(r"[\w./-]+", path, re.ASCII):
-        return f"retrieve.yml -e minio_retrieve_path={path}"
+        return f"{command} minio_retrieve_path={path}"
     # Ansible splits NAME=VALUE at spaces, and renders braces as a template.
     value = {"__ansible_unsafe": path} if "{" in path else path
-    return f"retrieve.yml -e {shlex.quote(json.dumps({'minio_retrieve_path': value}))}"
+    return f"{command} {shlex.quote(json.dumps({'minio_retrieve_path': value}))}"
 
 
 def unreadable(path: str, version: str) -> str:
@@ -68,7 +70,7 @@ def not_rebuilt(host: str, drives: Sequence[Mapping[str, Any]] | None) -> list[s
         shown = drive["versions"][:SHOWN]
         names = "; ".join(
             f"{path}, {MARKER if item.get('marker') else 'version'} {item['version']} "
-            f"({retrieve(path)})"
+            f"({DELETE_AGAIN if item.get('marker') else retrieve(path)})"
             for item in shown
             for path in [f"{item['bucket']}/{item['object']}"]
         )

@@ -18,7 +18,7 @@ from .._api.errors import NotPossible, Rejected, about
 from .._engine.action import Step
 from .._engine.progress import Lines
 from .._engine.validation import FILLED
-from .rewind_times import Undo, instant
+from .rewind_times import Undo, instant, listed_time
 from .version_copy import METADATA, head, only, promote
 from .versions import LISTED, Bucket, Version, concurrently, same, served, some
 
@@ -48,8 +48,7 @@ class Rewind:
 
     def __init__(self, bucket: Bucket, when: datetime, params: Mapping[str, Any]) -> None:
         self._bucket, self._params, self._lines = bucket, params, Lines(params["progress_path"])
-        # In the format of listings, which sorts as text.
-        self._time = when.isoformat(timespec="milliseconds").replace("+00:00", "Z")
+        self._time = listed_time(when)
         self._keys, self._newest = 0, self._time
         # Whether a key was readable at that time, or it is a version's time, as in an undo.
         self._plausible = False
@@ -191,7 +190,8 @@ def _failure(value: Mapping[str, Any]) -> str:
     return f"{count} keys cannot be restored: {some(value['failed'], count)}" if count else ""
 
 
-def _check(bucket: Bucket, when: datetime) -> None:
+def check_time(bucket: Bucket, when: datetime | None) -> None:
+    """Fail unless the bucket has versioning, and any time is in the server's past."""
     if bucket.versioning.findtext("Status") != "Enabled":
         raise NotPossible(
             "versioning is not enabled, so a restore would overwrite objects. Set versioning: "
@@ -199,7 +199,7 @@ def _check(bucket: Bucket, when: datetime) -> None:
         )
     now = parsedate_to_datetime(bucket.client.s3("HEAD", bucket.name).headers["Date"])
     # The header has whole seconds.
-    if when > now + timedelta(seconds=1):
+    if when and when > now + timedelta(seconds=1):
         raise NotPossible(
             f"time {when.isoformat()} is in the future: the server has {now.isoformat()}. "
             "Check the time zone"
@@ -227,7 +227,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
         raise NotPossible(f"key is {params['key']!r} and prefix is {params['prefix']!r}; give one")
     bucket = Bucket(client.like(timeout=max(client.connection.timeout, COPY_TIMEOUT)), name)
     with about(f"bucket {name}"):
-        _check(Bucket(client, name), when)
+        check_time(Bucket(client, name), when)
         rewind = Rewind(bucket, when, params)
         changed, value = rewind.plan()
     warnings = rewind.resumed + (_warnings(bucket) if value["deleted"] else [])

@@ -38,6 +38,11 @@ def instant(written: str) -> datetime:
     )
 
 
+def listed_time(time: datetime) -> str:
+    """Format a time in UTC as listings do, which sorts as text."""
+    return time.isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
 def _offsets(zone: str, local: datetime) -> set[timedelta | None]:
     """Return what a zone can mean at that time. CST, for example, is in America and in China."""
     if zone in ("Z", "UTC", "GMT"):

@@ -28,6 +28,7 @@ WORKERS = 8
 # Maximum number of objects that a result lists, and that a message names.
 LISTED = 1000
 SHOWN = 5
+CIPHERTEXT: dict[str, Any] = {"x-minio-ciphertext": "true"}
 USER_METADATA = re.compile(rb"<[Xx]-(?i:amz|minio)-[Mm]eta-[^>]*>[^<]*</[^>]*>")
 OWNER = re.compile(rb"<Owner><ID>\w*</ID><DisplayName>\w*</DisplayName></Owner>")
 
@@ -210,12 +211,13 @@ class Bucket:
         )
 
     def chunks(self, version: Version, start: int, end: int) -> Iterator[bytes]:
-        """Download the bytes from `start` up to `end`."""
+        """Download from `start` up to `end`. SSE-C gives its ciphertext, which is longer."""
         if not version.size:  # It has no range, but its read can fail, too.
-            yield self.read("GET", version).body
+            yield self.read("GET", version, **CIPHERTEXT).body
         for first in range(start, end, CHUNK):
-            span = f"bytes={first}-{min(first + CHUNK, end) - 1}"
-            yield self.read("GET", version, range=span).body
+            stop = min(first + CHUNK, end)
+            span = f"bytes={first}-{stop - 1 if stop < version.size else ''}"
+            yield self.read("GET", version, range=span, **CIPHERTEXT).body
 
     def digests(self, version: Version) -> Iterator[bytes]:
         """Download the version chunk by chunk, and yield each chunk's SHA-256."""

@@ -32,10 +32,6 @@ class Expiry:
     def _for(self, key: str) -> Iterator[Element]:
         return (rule for rule in self._rules if key.startswith(rule.findtext(".//Prefix", "")))
 
-    def covers(self, key: str) -> bool:
-        """Whether a rule can expire some version of the key."""
-        return any("Expiration" in part.tag for rule in self._for(key) for part in rule)
-
     def removes(self, version: Version, history: list[Version], holder: Bucket) -> bool:
         """Whether a version of this history is noncurrent and due. `holder` has its tags."""
         position = [item.id for item in history].index(version.id)
@@ -49,13 +45,13 @@ class Expiry:
                 return True
         return False
 
-    def hides(self, version: Version, holder: Bucket) -> bool:
-        """Whether the version would expire if it were current. `holder` has it, and its tags."""
+    def hides(self, version: Version, holder: Bucket, time: str = "") -> bool:
+        """Whether the version, if current, has expired now or at `time`. `holder` has its tags."""
         for rule in self._for(version.key):
             days, date = rule.findtext("Expiration/Days"), rule.findtext("Expiration/Date")
-            if not (days and version.modified < _ago(int(days)) or date and date < _ago(0)):
-                continue
-            if _selects(rule, version, holder):
+            # The days end at the next midnight in UTC.
+            is_old = days and version.modified[:10] < _ago(int(days), time)[:10]
+            if (is_old or date and date < _ago(0, time)) and _selects(rule, version, holder):
                 return True
         return False
 
@@ -69,5 +65,6 @@ def _selects(rule: Element, version: Version, holder: Bucket) -> bool:
     )
 
 
-def _ago(days: int) -> str:
-    return (datetime.now(timezone.utc) - timedelta(days)).isoformat()
+def _ago(days: int, time: str = "") -> str:
+    now = datetime.fromisoformat(time[:23]) if time else datetime.now(timezone.utc)
+    return (now - timedelta(days)).isoformat()

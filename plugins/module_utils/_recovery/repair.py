@@ -174,7 +174,7 @@ def _unreadable(scope: Scope, result: Result, lines: Lines) -> Iterator[tuple[Ve
 def _replace(copies: Copies, version: Version) -> Failed | None:
     """`copies` is impatient on the primary."""
     try:
-        transfer(copies.primary, copies.standby, version, True)
+        transfer(copies.primary, copies.standby, version)
         reason = "" if version.marker else damage(copies.standby, version)
     except (NotPossible, Rejected, Unreachable) as problem:
         reason = f"its repair has failed: {problem}"

@@ -46,10 +46,6 @@ def copies_of(
     return Copies(Bucket(client, name), Bucket(reach(client, target, params), target["bucket"]))
 
 
-def to_read(params: Mapping[str, Any], known: Collection[str]) -> dict[str, str]:
-    return paths_of("minio_recovery_read", params["read"], known)
-
-
 def paths_of(variable: str, value: str, known: Collection[str]) -> dict[str, str]:
     """Return the path that a variable selects in each bucket."""
     name, _slash, path = value.partition("/")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Copy a version to the other site through the controller, with its ID, time, tags and locks."""
+"""Replace a replica's unreadable version. The controller copies: that account starts no job."""
 
 from __future__ import annotations
 
@@ -19,10 +19,8 @@ from .._operations.versions import Bucket, Version
 LEAST_PART = 5 << 20
 
 
-def transfer(
-    source: Bucket, target: Bucket, version: Version, replace: bool, encrypts: bool = True
-) -> None:
-    """replace: the target has this version, but cannot read it. encrypts: the target has a key."""
+def transfer(source: Bucket, target: Bucket, version: Version) -> None:
+    """Send it with its ID, time, tags and locks. With its ETag, the target would ignore it."""
     query = {"versionId": version.id}
     headers = {
         "x-amz-replication-status": "REPLICA",
@@ -39,12 +37,10 @@ def transfer(
         # HEAD silently omits locks that the account may not read. This fails instead.
         source.lock(version)
         headers |= only(old, "x-amz-object-lock-")
-    if encrypts and ENCRYPTION in old:  # Without the name of the key: each site has its own.
+    if ENCRYPTION in old:  # Without the name of the key: each site has its own.
         headers[ENCRYPTION] = old[ENCRYPTION]
     if tags := source.tags(version):
         headers["x-amz-tagging"] = urlencode(tags, quote_via=quote)
-    if not replace:  # The server would take the version for one that has already arrived.
-        headers["x-minio-source-etag"] = version.etag
     if "-" in version.etag:
         in_parts(target, version.key, query, headers, _parts(source, version))
     else:

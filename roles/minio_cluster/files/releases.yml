@@ -1131,6 +1131,21 @@ integrity_faults:
     title: A forced delete of a bucket or prefix leaves its data in the tier
     fixed_in: []
     covered_by: []
+  - id: DATA-172
+    severity: medium
+    title: A backup site keeps a GOVERNANCE lock that its source has changed to COMPLIANCE
+    fixed_in: []
+    covered_by: []
+  - id: DATA-173
+    severity: medium
+    title: The delete of a key that only a replica has leaves no marker, so a restore brings the key back
+    fixed_in: []
+    covered_by: []
+  - id: DATA-174
+    severity: medium
+    title: A restore serves a deleted key if lifecycle rules remove its marker meanwhile
+    fixed_in: []
+    covered_by: []
   - id: DATA-180
     severity: medium
     title: A batch job that resumes after a restart skips keys, and reports success

@@ -77,9 +77,26 @@ argument_specs:
         type: bool
         default: false
       minio_retrieve_path:
-        description: What C(retrieve.yml) brings back from the replica. V(BUCKET), V(BUCKET/PREFIX/), V(BUCKET/KEY), or V(/) for all replicated buckets.
+        description: What C(retrieve.yml) brings back. V(BUCKET), V(BUCKET/PREFIX/), V(BUCKET/KEY), or V(/) for all replicated buckets.
         type: str
         default: ""
+      minio_retrieve_time:
+        description: The time whose versions C(retrieve.yml) brings back, with a time zone, such as V(2026-01-31T13:55+01:00). Empty for now.
+        type: str
+        default: ""
+        version_added: 2.0.0
+      minio_retrieve_history:
+        description: Whether C(retrieve.yml) also brings back old versions and deleted keys, as for a lost cluster.
+        type: bool
+        default: false
+        version_added: 2.0.0
+      minio_retrieve_newer:
+        description: >-
+          For keys of which a replica has a newer version than the cluster. V(restore) makes it current, and V(skip) leaves the key as it is.
+          Without it, C(retrieve.yml) lists these keys and stops.
+        type: str
+        default: ""
+        version_added: 2.0.0
       minio_recovery_read:
         description: >-
           What to download in full, to find damage. C(compare.yml) reads it on the replica, and C(retrieve.yml) on the cluster.

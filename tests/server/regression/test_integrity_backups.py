@@ -28,10 +28,10 @@ COMPRESSION = ("admin", "config", "set", "s3", "compression", "enable=on", "allo
 LOCK = {"x_amz_object_lock_mode": "COMPLIANCE", "x_amz_object_lock_retain_until_date": RETAIN_UNTIL}
 
 
-def start_pull(nodes: Nodes, source: str, target: str, version: str = "v1") -> str:
+def start_pull(nodes: Nodes, source: str, target: str) -> str:
     login = {"accessKey": ACCESS_KEY, "secretKey": SECRET_KEY}
     job = {
-        "apiVersion": version,
+        "apiVersion": "v1",
         "source": {
             "type": "minio",
             "bucket": source[1:],
@@ -117,18 +117,6 @@ def test_pull_compresses_and_keeps_expires_and_parts_with_gaps(nodes: Nodes, cip
         tail = nodes.request(1, "GET", f"{target}/{key}", None, {"range": "bytes=-5"})
         assert tail.body == b"bbend"
     assert sum(part.stat().st_size for part in nodes.file(1, target).rglob("part.*")) < 1 << 20
-
-
-@fixed_by("pull-by-key", **ONE)
-def test_pull_of_missing_versions_leaves_the_others_alone(nodes: Nodes) -> None:
-    source, target = nodes.bucket(True), nodes.bucket(True)
-    must(nodes.put(1, f"{source}/key", b"old"))
-    assert pull(nodes, source, target, "v1-missing")
-    must(nodes.set(1, f"{target}/key", "tagging", TAGS % b"own"))
-    must(nodes.put(1, f"{source}/other", b"new"))
-    assert pull(nodes, source, target, "v1-missing")
-    assert nodes.get(1, f"{target}/key", tagging="").one("Value") == "own"
-    assert nodes.get(1, f"{target}/other").body == b"new"
 
 
 @fixed_by("pull-by-key", **ONE)

@@ -95,8 +95,9 @@ def without_requests(result: dict[str, Any]) -> dict[str, Any]:
 
 
 def account(nodes: Nodes) -> dict[str, Any]:
-    url = f"http://{nodes.address(min(nodes.processes, default=1))}"
-    return {"endpoint": url, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
+    node = nodes.endpoint(min(nodes.processes, default=1))
+    trust = {"ca_path": node.ca} if node.ca else {}
+    return {"endpoint": node.url, "access_key": ACCESS_KEY, "secret_key": SECRET_KEY, **trust}
 
 
 def module(nodes: Nodes, name: str, /, **params: Any) -> dict[str, Any]:

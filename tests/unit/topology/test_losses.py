@@ -17,7 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import l
 
 @pytest.mark.parametrize("key", ["a/b.pdf", "two words", "it's", "a=b", "{{ 1 }}", "ä$(x)\\"])
 def test_printed_command_gives_the_playbook_the_exact_key(key):
-    _playbook, _option, argument = shlex.split(losses.retrieve(f"data/{key}"))
+    *_command, argument = shlex.split(losses.retrieve(f"data/{key}"))
     given = DataLoader().load(argument) if argument[0] == "{" else parse_kv(argument)
     assert Templar().template(given["minio_retrieve_path"]) == f"data/{key}"
 
@@ -28,7 +28,7 @@ def test_lost_version_fails_the_verification_with_its_way_back():
     node = {"redundancy": {"pending": 0, "failed": 0}, "damage": {"lost_versions": [drive]}}
     check = verify.check_redundancy({"minio1": node})
     assert not check["ok"]
-    assert "(retrieve.yml -e minio_retrieve_path=data/key) and 2 more" in check["detail"]
+    assert "history=true -e minio_retrieve_path=data/key) and 2 more" in check["detail"]
     assert f"`sudo rm {drive['file']}` on minio1" in check["detail"]
 
 

@@ -4,7 +4,13 @@
 minio_standby: {}
 # The answer for keys that the sites serve differently: primary, standby or both. Without it, a step names these keys and stops.
 minio_recovery_keep: ""
-# What retrieve.yml brings back from the replica: BUCKET, BUCKET/PREFIX/, BUCKET/KEY, or / for all replicated buckets.
+# What retrieve.yml brings back: BUCKET, BUCKET/PREFIX/, BUCKET/KEY, or / for all replicated buckets.
 minio_retrieve_path: ""
+# The time whose versions come back, such as 2026-01-31T13:55+01:00. Empty for now.
+minio_retrieve_time: ""
+# Whether old versions and deleted keys come back, too, as for a lost cluster.
+minio_retrieve_history: false
+# For keys of which a replica has a newer version than the cluster: restore or skip. Without it, retrieve.yml lists these keys and stops.
+minio_retrieve_newer: ""
 # What to download in full, to find damage: on the replica with compare.yml, on the cluster with retrieve.yml. A path as above.
 minio_recovery_read: ""

@@ -73,13 +73,21 @@ __minio_awx_templates:
   - name: Retrieve
     playbook: retrieve
     dry_run: true
-    about: Bring back an object or a bucket from its replica.
+    about: Bring back an object or a bucket, from old versions or from its replica.
     survey:
       - {variable: minio_retrieve_path, question: "Which bucket, bucket/prefix/ or bucket/key?"}
-      - &keep {variable: minio_recovery_keep, question: "Only if an earlier job has asked: keep primary, standby or both?", default: ""}
+      - {variable: minio_retrieve_time, question: "As it was at which time, with a time zone? Empty for now.", default: ""}
+      - {variable: minio_retrieve_history, question: "With all old versions, as for a lost cluster?", choices: *switch, default: "false"}
+      - {variable: minio_retrieve_newer, question: "Only if an earlier job has asked: restore or skip the newer versions?", default: ""}
       - &read {variable: minio_recovery_read, question: "Read which bucket, bucket/prefix/ or bucket/key in full? / is all.", default: ""}
   - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*read]}
-  - {name: Fail over, playbook: failover, about: Let the other site serve the applications., dry_run: true, survey: [*keep, *takeover]}
+  - name: Fail over
+    playbook: failover
+    dry_run: true
+    about: Let the other site serve the applications.
+    survey:
+      - &keep {variable: minio_recovery_keep, question: "Only if an earlier job has asked: keep primary, standby or both?", default: ""}
+      - *takeover
   - {name: Rebuild the site, playbook: rebuild, about: "Install this site again, and copy its objects back from the other site.", survey: [*keep, *takeover]}
   - {name: Fail back, playbook: failback, about: "Compare both sites, and end the failover.", survey: [*keep]}
   - name: Rotate the CA

@@ -1,0 +1,28 @@
+---
+breaking_changes:
+  - >-
+    ``retrieve.yml`` brings back only the current version of each key, and no deleted or expired key. Up to 1.5.0 it copied the whole history,
+    which could fill the cluster. For a lost cluster, add ``-e minio_retrieve_history=true``.
+  - >-
+    ``retrieve.yml`` refuses ``minio_recovery_keep``. Write ``minio_retrieve_newer=skip`` for ``primary``, and ``minio_retrieve_newer=restore``
+    for ``standby``.
+  - >-
+    ``retrieve.yml`` needs the default build on the cluster, because the controller no longer copies objects. Update the cluster first.
+    It refuses locked versions for a bucket without object lock, where they lost their locks. Set ``object_lock`` to true.
+  - >-
+    In a replicated bucket, the delete of a key that does not exist adds a delete marker, as on AWS. A lifecycle rule with
+    ``expire_delete_marker`` removes such markers.
+minor_changes:
+  - >-
+    ``retrieve.yml`` takes ``minio_retrieve_time``, and then brings back each key as it was, from the cluster's own versions or from a replica.
+  - >-
+    ``retrieve.yml`` shows keys, bytes and room before it writes, and refuses what does not fit. ``--check`` lists every key.
+  - Objects with SSE-C, and additional checksums, come back with ``retrieve.yml``.
+bugfixes:
+  - >-
+    A restore could serve a deleted key, if lifecycle rules removed its delete marker meanwhile, or if a client deleted it during the run
+    (DATA-173, DATA-174). After a restore with 1.5.0 or earlier, check that deleted keys are still deleted.
+  - >-
+    A backup site kept a GOVERNANCE lock that was changed to COMPLIANCE with an earlier date (DATA-172). Update that site, and run ``resync.yml``.
+  - A restore sent an event for every version, also of deleted keys. It now announces what a key serves, once.
+  - The job of a restore whose node had died ran again hours later. A job now ends with its run.

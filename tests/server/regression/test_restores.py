@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a replica has to learn, so that a restore from it gives what was there."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta, timezone
+from typing import Any
+
+import pytest
+
+from tests.support.integrity import fixed_by
+from tests.support.nodes import Nodes
+from tests.support.replicas import other_site, replicate, version_ids
+from tests.support.s3 import must
+from tests.support.waiting import eventually, until
+
+pytestmark = pytest.mark.nightly
+ONE: dict[str, Any] = {"count": 1, "drives": 2, "fails_on": "1.5.0"}
+MARKERS = (
+    b"<LifecycleConfiguration><Rule><ID>m</ID><Status>Enabled</Status><Filter/><Expiration>"
+    b"<ExpiredObjectDeleteMarker>true</ExpiredObjectDeleteMarker></Expiration></Rule>"
+    b"</LifecycleConfiguration>"
+)
+
+
+@fixed_by("delete-absent-key", **ONE)
+def test_delete_of_a_key_that_only_the_replica_has_reaches_it_after_an_outage(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket, other = replicate(nodes, site), nodes.bucket(True)
+        must(nodes.set(1, bucket, "lifecycle", MARKERS))
+        for key in ("single", "bulk", "stays"):
+            must(site.put(1, f"{bucket}/{key}", b"x"))
+        site.stop(1)
+        for name in (bucket, other):
+            must(nodes.delete(1, f"{name}/single"))
+            assert must(nodes.delete_all(1, name, [("bulk", "")])).all("Error") == []
+        assert version_ids(nodes, other) == []
+        assert not eventually(lambda: len(version_ids(nodes, bucket)) != 2, 5)
+        site.start(1)
+        assert eventually(lambda: site.list(1, bucket).all("Key") == ["stays"], 90)
+        assert eventually(lambda: not version_ids(nodes, bucket), 90)
+
+
+@fixed_by("stricter-lock-arrives", **ONE)
+def test_backup_site_takes_compliance_and_then_governs_until_the_longer_date(nodes: Nodes) -> None:
+    with other_site(nodes, MINIO_KEEP_VERSIONS="on") as site:
+        s3, now = nodes.s3(), datetime.now(timezone.utc).replace(microsecond=0)
+        where = {"Bucket": replicate(nodes, site, locked=True)[1:], "Key": "contract"}
+        long = {"Mode": "GOVERNANCE", "RetainUntilDate": now + timedelta(3650)}
+        lock = {f"ObjectLock{name}": value for name, value in long.items()}
+        where["VersionId"] = s3.put_object(**where, Body=b"x", **lock)["VersionId"]
+        until("the copy", lambda: version_ids(site, f"/{where['Bucket']}"))
+
+        def theirs() -> Any:
+            return site.s3().get_object_retention(**where)["Retention"]
+
+        for seconds in (10, 12):
+            end = datetime.now(timezone.utc).replace(microsecond=0) + timedelta(seconds=seconds)
+            short = {"Mode": "COMPLIANCE", "RetainUntilDate": end}
+            s3.put_object_retention(**where, Retention=short, BypassGovernanceRetention=True)
+            assert eventually(lambda short=short: theirs() == short, 9)
+        assert eventually(lambda: theirs() == long)
+        with pytest.raises(s3.exceptions.ClientError, match="WORM"):
+            site.s3().delete_object(**where)
