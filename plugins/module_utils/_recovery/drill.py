@@ -12,7 +12,8 @@ from .._api.client import Client
 from .._engine.progress import Lines
 from .._operations.reading import faults
 from .._operations.versions import Bucket, Tally, Version, served, side_by_side
-from .replicas import copies_of, failure, is_key, replicated, to_read
+from .expiry import Expiry
+from .replicas import copies_of, failure, is_key, paths_of, replicated
 from .sites import Manifest
 
 
@@ -26,17 +27,18 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
     """Both clusters go on writing. So test data, and keys after the last restored one, pass."""
     buckets = [copies_of(client, *target, params) for target in replicated(client, manifest)]
     names = sorted({copies.primary.name for copies in buckets})
-    paths, lines = to_read(params, names), Lines(params["progress_path"])
+    paths = paths_of("minio_recovery_read", params["read"], names)
+    lines = Lines(params["progress_path"])
     lacking, unreadable, restored, read = Tally(), Tally(), 0, 0
     # The time of the newest version that is back, and the oldest one that is not.
     newest, oldest = "", ("~", "")
     for copies in buckets:
-        name = copies.primary.name
+        name, expiry = copies.primary.name, Expiry(copies.primary)
         for ours, theirs in side_by_side(copies.primary, copies.standby):
             lines.tell(f"{restored} keys compared, now in {name}")
             if any(version.id == served(theirs) for version in ours):
                 restored, newest = restored + 1, max(newest, theirs[0].modified)
-            elif served(theirs):
+            elif served(theirs) and not expiry.hides(theirs[0], copies.standby):
                 lacking.add(f"{name}/{theirs[0].key}")
                 oldest = min(oldest, (theirs[0].modified, f"{name}/{theirs[0].key}"))
         for version, fault in faults(copies.primary, _selected(copies.primary, paths.get(name))):
