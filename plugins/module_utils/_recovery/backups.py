@@ -25,11 +25,15 @@ READS_ONLY = (
 )
 
 
-@explaining_keys()
-def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
+def reader(client: Client, params: Mapping[str, Any]) -> Client:
+    """Return the client of a comparison. It can write to neither site."""
     if params["keep"]:
         raise NotPossible(READS_ONLY.format(params["keep"]))
-    client = client.read_only()
+    return client.read_only()
+
+
+@explaining_keys()
+def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
     lines, found = Lines(params["progress_path"]), Findings()
     buckets = [copies_of(client, *target, params) for target in replicated(client, manifest)]
     names = sorted({copies.primary.name for copies in buckets})

@@ -226,6 +226,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if problems:
         raise NotPossible("; ".join(problems))
     desired(manifest)
+    if params["action"] == "compare":
+        client = backups.reader(client, params)
     recorded = owners.check(client, manifest, params)
     step = BACKUP_STEPS.get(params["action"], _recover)
     if client.connection.drill and params["action"] == "compare":
