@@ -39,6 +39,7 @@ _TAG = re.compile(r"[a-zA-Z0-9+\-._:/@ =]+")
 _STATEMENT = ("Sid", "Effect", "Principal", "Action", "Resource", "NotResource", "Condition")
 # What a missing or stray comma leaves in a policy. The server accepts such a Deny, to no effect.
 _JOINED = {
+    "Principal": ",",
     "Action": r"[,\s]|:.*:",
     **dict.fromkeys(("Resource", "NotResource"), r".arn:(aws|minio):|,\s*$"),
 }
@@ -317,7 +318,9 @@ def _check(statement: Any, principals: bool) -> None:
         if name in statement and statement[name] in (None, "", []):
             raise NotPossible(f"{name} is empty: give a value, or remove the key")
     for name, slip in _JOINED.items():
-        for item in _texts(statement, name):
+        for item in (
+            _principal(statement)["AWS"] if name == "Principal" else _texts(statement, name)
+        ):
             if not item or re.search(slip, item):
                 raise NotPossible(
                     f"{name} has {item[:200]!r}, which matches nothing: check the commas, and give "
