@@ -10,6 +10,9 @@ import (
 
 // choosePool returns the pool for any write of data: that of the key while it has room, else another one.
 func (z *erasureServerPools) choosePool(ctx context.Context, bucket, object string, size int64, locked bool) (int, error) {
+	if pool, pinned := z.pinnedPool(ctx, bucket, object, size); pinned {
+		return pool, nil
+	}
 	if pool := z.leavingPoolWithoutQuorum(ctx, bucket, object, locked); pool >= 0 {
 		return pool, nil
 	}

@@ -83,9 +83,9 @@ func (job *retrieval) describe(ctx context.Context, key string, staged *stagedVe
 		PreserveETag: canonicalizeETag(got.header.Get(xhttp.ETag)), UserDefined: meta,
 	}
 	if staged.damaged.Name != "" { // Its metadata is sound, and may be newer than the replica's.
-		maps.DeleteFunc(meta, func(name, _ string) bool { return isLockOrTag(name) })
+		maps.DeleteFunc(meta, func(name, _ string) bool { return changesLater(name) })
 		for name, value := range metadataToMove(staged.damaged) {
-			if isLockOrTag(name) {
+			if changesLater(name) {
 				meta[name] = value
 			}
 		}
@@ -112,8 +112,11 @@ func (job *retrieval) describe(ctx context.Context, key string, staged *stagedVe
 	return write, opts, job.allows(policy.PutObjectAction, key, encryption)
 }
 
-func isLockOrTag(name string) bool {
-	return name == xhttp.AmzObjectTagging || stringsHasPrefixFold(name, "x-amz-object-lock-")
+// changesLater says whether this metadata can change after the upload: tags, locks, their times, and the replication status.
+func changesLater(name string) bool {
+	internal, is := strings.CutPrefix(strings.ToLower(name), ReservedMetadataPrefixLower)
+	return name == xhttp.AmzObjectTagging || name == xhttp.AmzBucketReplicationStatus || stringsHasPrefixFold(name, "x-amz-object-lock-") ||
+		is && (strings.HasPrefix(internal, "replica") || strings.HasSuffix(internal, "-timestamp"))
 }
 
 // takeLocks fails unless the version keeps its locks. A new version drops those that have ended.
@@ -140,31 +143,34 @@ func (job *retrieval) takeLocks(meta map[string]string, staged *stagedVersion, h
 	return nil
 }
 
-// planReplication notes in the metadata which targets have the version. The others will get it.
-func (job *retrieval) planReplication(ctx context.Context, key string, staged *stagedVersion, opts ObjectOptions) {
-	meta := opts.UserDefined
-	targets := mustReplicate(ctx, job.Bucket, key, getMustReplicateOptions(meta, "", "", replication.ObjectReplicationType, opts))
-	if !targets.ReplicateAny() {
-		return
-	}
-	status := targets.PendingStatus()
+// replicationStatus says which targets have the version, and whether any has yet to get it.
+func (job *retrieval) replicationStatus(staged *stagedVersion, targets ReplicateDecision) (status string, pending bool) {
+	status = targets.PendingStatus()
 	for arn := range targets.targetsMap {
 		target := globalBucketTargetSys.GetRemoteTargetClient(job.Bucket, arn)
 		if target != nil && staged.ID == staged.From && slices.ContainsFunc(staged.Replicas, func(i int) bool { return job.Replicas[i].is(target) }) {
 			status = strings.Replace(status, arn+"="+replication.Pending.String(), arn+"="+replication.Completed.String(), 1)
 		}
 	}
-	meta[ReservedMetadataPrefixLower+ReplicationTimestamp] = UTCNow().Format(time.RFC3339Nano)
-	meta[ReservedMetadataPrefixLower+ReplicationStatus] = status
-	if strings.Contains(status, "="+replication.Pending.String()) {
-		staged.targets = targets
-	} else {
-		meta[xhttp.AmzBucketReplicationStatus] = replication.Completed.String()
-	}
+	return status, strings.Contains(status, "="+replication.Pending.String())
 }
 
-func (v stagedVersion) replicate(ctx context.Context, store ObjectLayer, written ObjectInfo) {
-	scheduleReplication(context.WithoutCancel(ctx), written, store, v.targets, replication.ObjectReplicationType)
+func (job *retrieval) planReplication(ctx context.Context, key string, staged *stagedVersion, opts ObjectOptions) {
+	meta := opts.UserDefined
+	targets := mustReplicate(ctx, job.Bucket, key, getMustReplicateOptions(meta, "", "", replication.ObjectReplicationType, opts))
+	if !targets.ReplicateAny() || staged.damaged.Name != "" {
+		return
+	}
+	status, pending := job.replicationStatus(staged, targets)
+	meta[ReservedMetadataPrefixLower+ReplicationTimestamp] = UTCNow().Format(time.RFC3339Nano)
+	meta[ReservedMetadataPrefixLower+ReplicationStatus] = status
+	if !pending {
+		meta[xhttp.AmzBucketReplicationStatus] = replication.Completed.String()
+		return
+	}
+	staged.replicate = func(ctx context.Context, written ObjectInfo) {
+		scheduleReplication(ctx, written, job.z, targets, replication.ObjectReplicationType)
+	}
 }
 
 // stageParts keeps the parts' sizes. After a gap in their numbers, which a replica cannot show, it divides the rest evenly.

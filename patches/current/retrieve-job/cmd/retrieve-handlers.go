@@ -138,6 +138,9 @@ func usedOfQuota(ctx context.Context, bucket string) (int64, error) {
 func (a adminAPIHandlers) RetrieveRunHandler(w http.ResponseWriter, r *http.Request) {
 	if z, _ := retrievalRequest(w, r); z != nil {
 		err := z.changeRetrievalRuns(r.Context(), r.Method, r.Form.Get("id"))
+		if r.Method == http.MethodPost {
+			time.Sleep(retrievalNotice)
+		}
 		writeJSONOrError(w, r, map[string]int64{"time": UTCNow().UnixMilli()}, err)
 	}
 }

@@ -7,9 +7,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 
 	"github.com/google/uuid"
+	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio/internal/event"
 	"github.com/minio/minio/internal/handlers"
 	"github.com/minio/pkg/v3/policy"
@@ -27,7 +29,8 @@ type stagedVersion struct {
 	// commit needs the key's lock. discard does nothing after a commit.
 	commit  func(held context.Context) (ObjectInfo, error)
 	discard func()
-	targets ReplicateDecision // Empty if all replication targets have it.
+	// replicate is nil if all replication targets have it.
+	replicate func(context.Context, ObjectInfo)
 }
 
 func (v retrievedVersion) validate(replicas int) error {
@@ -55,6 +58,7 @@ func (job *retrieval) retrieveKey(ctx context.Context, key retrievedKey, stop co
 			result.Failed[id] = err.Error()
 		}
 	}
+	ctx = job.inOnePool(ctx, key)
 	var staged []stagedVersion
 	for _, version := range key.Versions {
 		one, err := job.stage(ctx, key.Key, version)
@@ -79,17 +83,7 @@ func (job *retrieval) stage(ctx context.Context, key string, version retrievedVe
 		return staged, err
 	}
 	if version.Marker {
-		staged.commit = func(held context.Context) (ObjectInfo, error) {
-			marker := FileInfo{Name: encodeDirObject(key), VersionID: version.ID, ModTime: version.Time}
-			if version.ID == nullVersionID {
-				marker.VersionID = ""
-			}
-			pool, err := job.z.getPoolIdxNoLock(held, job.Bucket, marker.Name, 0)
-			if err == nil {
-				err = job.z.setsOf(marker.Name)[pool].writeMarker(held, job.Bucket, marker, false)
-			}
-			return ObjectInfo{}, toObjectErr(err, job.Bucket, key)
-		}
+		job.stageMarker(ctx, key, &staged)
 		return staged, nil // It can hide only versions that this job may write.
 	}
 	if version.Damaged {
@@ -97,6 +91,10 @@ func (job *retrieval) stage(ctx context.Context, key string, version retrievedVe
 		if isMissing(err) || isErrMethodNotAllowed(err) {
 			return staged, errKeyChanged
 		}
+		if staged.damaged.IsRemote() && !job.tierHasLost(ctx, key, version.ID) {
+			return staged, errors.New("its tier does not say that the object is gone: check that tier")
+		}
+		ctx = job.inPoolOf(ctx, key, version.ID)
 	}
 	var places []versionSource
 	if version.Own {
@@ -115,6 +113,40 @@ func (job *retrieval) stage(ctx context.Context, key string, version retrievedVe
 		}
 	}
 	return staged, err
+}
+
+func (job *retrieval) tierHasLost(ctx context.Context, key, id string) bool {
+	got, err := ownVersions{job.z, job.Bucket}.get(ctx, key, id, piece{})
+	if err == nil {
+		got.body.Close()
+	}
+	var answer minio.ErrorResponse
+	return isMissing(err) || errors.As(err, &answer) && answer.StatusCode == http.StatusNotFound
+}
+
+func (job *retrieval) stageMarker(ctx context.Context, key string, staged *stagedVersion) {
+	marker := FileInfo{Name: encodeDirObject(key), VersionID: staged.ID, ModTime: staged.Time}
+	if staged.ID == nullVersionID {
+		marker.VersionID = ""
+	}
+	targets := checkReplicateDelete(ctx, job.Bucket, ObjectToDelete{ObjectV: ObjectV{ObjectName: key}}, ObjectInfo{}, ObjectOptions{Versioned: marker.VersionID != ""}, nil)
+	status, pending := job.replicationStatus(staged, targets)
+	if pending {
+		marker.ReplicationState = ReplicationState{ReplicateDecisionStr: targets.String(), ReplicationStatusInternal: status, Targets: replicationStatusesMap(status)}
+		staged.replicate = func(ctx context.Context, _ ObjectInfo) {
+			scheduleReplicationDelete(ctx, DeletedObjectReplicationInfo{Bucket: job.Bucket, EventType: ReplicateIncomingDelete, DeletedObject: DeletedObject{
+				ObjectName: key, DeleteMarker: true, DeleteMarkerVersionID: marker.VersionID,
+				DeleteMarkerMTime: DeleteMarkerMTime{marker.ModTime}, ReplicationState: marker.ReplicationState,
+			}}, job.z)
+		}
+	}
+	staged.commit = func(held context.Context) (ObjectInfo, error) {
+		pool, err := job.z.getPoolIdxNoLock(held, job.Bucket, marker.Name, 0)
+		if err == nil {
+			err = job.z.setsOf(marker.Name)[pool].writeMarker(held, job.Bucket, marker, pending)
+		}
+		return ObjectInfo{}, toObjectErr(err, job.Bucket, key)
+	}
 }
 
 // servedBy returns the ID that a GET of the key would return with the added versions, which are in order.
@@ -180,6 +212,8 @@ func (job *retrieval) commitKey(ctx context.Context, key retrievedKey, staged []
 		switch {
 		case exists && !version.Damaged:
 			report(version.ID, nil) // By an earlier try of this request, or by another restore.
+		case version.Damaged && !lost && version.damaged.Name == "":
+			report(version.ID, errErasureReadQuorum)
 		case slices.Contains(deleted, version.ID) || slices.Contains(deleted, version.From) || version.Own && !version.Marker && !sourceExists,
 			version.Damaged && !lost && (!exists || !sameVersionState(version.damaged, now.ToObjectInfo(job.Bucket, object, true))):
 			changed = true
@@ -205,8 +239,8 @@ func (job *retrieval) commitKey(ctx context.Context, key retrievedKey, staged []
 		if report(version.ID, err); err != nil && !version.Damaged {
 			return nil
 		}
-		if err == nil && version.targets.ReplicateAny() {
-			written = append(written, func() { version.replicate(ctx, job.z, info) })
+		if err == nil && version.replicate != nil {
+			written = append(written, func() { version.replicate(context.WithoutCancel(ctx), info) })
 		}
 		if version.ID == after && after != before && !hasExpired(info) {
 			job.announce(info, version.Parts > 0)

@@ -10,10 +10,11 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"sync/atomic"
 	"time"
 )
 
-// A restore must not undo a delete, but the delete of what a bucket lacks changes nothing. So each restore
+// A restore must not undo a delete, but that of a version, or of a key that is absent, leaves no trace. So each restore
 // holds a lease while it runs, and meanwhile such deletes are recorded. The records go with the last lease.
 const (
 	retrievalFolder  = "retrievals"
@@ -22,6 +23,8 @@ const (
 	retrievalLease   = 3 * time.Minute
 	// Deletes are recorded this much longer than jobs may run, which covers their heartbeat and the nodes' clocks.
 	retrievalGrace = time.Minute
+	// A node trusts this long that no restore runs, so a restore waits as long at its start.
+	retrievalNotice = 100 * time.Millisecond
 )
 
 var errRetrievalLapsed = AdminError{
@@ -93,12 +96,22 @@ func (z *erasureServerPools) changeRetrievalRuns(ctx context.Context, method, id
 	return z.writeRecord(ctx, retrievalRuns, leases)
 }
 
+// noRetrievalAt is when this node began its last read that found no lease.
+var noRetrievalAt atomic.Pointer[time.Time]
+
 // retrievalWatches says whether a restore has to learn of this request's deletes.
 func (z *erasureServerPools) retrievalWatches(ctx context.Context, bucket string) (bool, error) {
+	began := time.Now()
+	if last := noRetrievalAt.Load(); last != nil && began.Sub(*last) < retrievalNotice {
+		return false, nil
+	}
 	if !isClientDelete(ctx) || isMinioMetaBucketName(bucket) || !globalBucketVersioningSys.Enabled(bucket) {
 		return false, nil
 	}
 	leases, err := z.retrievalLeases(ctx)
+	if err == nil && len(leases) == 0 {
+		noRetrievalAt.Store(&began)
+	}
 	return len(leases) > 0, err
 }
 
@@ -120,45 +133,40 @@ func (z *erasureServerPools) recordDelete(ctx context.Context, bucket, object, v
 	return z.writeRecord(ctx, deletesRecord(bucket, object), append(ids, versionID))
 }
 
-// noteIdleDelete is called under the key's lock, for a delete that has changed nothing.
-func (z *erasureServerPools) noteIdleDelete(ctx context.Context, bucket, object, versionID string) error {
-	watched, err := z.retrievalWatches(ctx, bucket)
-	if !watched {
-		return err
-	}
-	return z.recordDelete(ctx, bucket, object, versionID)
-}
-
-// noteIdleDeletes does the same for a bulk delete, which does not tell whether a version has existed.
-func (z *erasureServerPools) noteIdleDeletes(ctx context.Context, bucket string, objects []ObjectToDelete, errs []error) {
-	var idle []int
-	for i, object := range objects {
-		if isMissing(errs[i]) || errs[i] == nil && object.VersionID != "" {
-			idle = append(idle, i)
-		}
-	}
-	if len(idle) == 0 {
-		return
+// noteDeletes is called under the keys' locks: before the delete of a version, and after that of a key if it has changed nothing.
+func (z *erasureServerPools) noteDeletes(ctx context.Context, bucket string, objects ...ObjectV) error {
+	if len(objects) == 0 {
+		return nil
 	}
 	watched, unknown := z.retrievalWatches(ctx, bucket)
-	for _, i := range idle {
-		err := unknown
-		if watched {
-			err = z.recordDelete(ctx, bucket, objects[i].ObjectName, objects[i].VersionID)
-		}
-		if err != nil {
-			errs[i] = err
+	if !watched && unknown == nil {
+		return nil
+	}
+	for _, object := range objects {
+		// No delete fails because of a set without quorum, unless a restore is known to run.
+		if err := z.recordDelete(ctx, bucket, object.ObjectName, object.VersionID); err != nil && watched {
+			return err
 		}
 	}
+	return nil
+}
+
+func (z *erasureServerPools) noteVersionDeletes(ctx context.Context, bucket string, objects []ObjectToDelete) error {
+	var versions []ObjectV
+	for _, object := range objects {
+		if object.VersionID != "" {
+			versions = append(versions, object.ObjectV)
+		}
+	}
+	return z.noteDeletes(ctx, bucket, versions...)
 }
 
 // checkForcedDelete lets the forced delete of a prefix wait until no restore could bring its keys back.
 func (z *erasureServerPools) checkForcedDelete(ctx context.Context, bucket string) error {
-	watched, err := z.retrievalWatches(ctx, bucket)
-	if watched {
+	if watched, _ := z.retrievalWatches(ctx, bucket); watched {
 		return SlowDown{}
 	}
-	return err
+	return nil
 }
 
 func isMissing(err error) bool { return isErrObjectNotFound(err) || isErrVersionNotFound(err) }
