@@ -9,9 +9,6 @@ breaking_changes:
   - >-
     ``retrieve.yml`` needs the default build on the cluster, because the controller no longer copies objects. Update the cluster first.
     It refuses locked versions for a bucket without object lock, where they lost their locks. Set ``object_lock`` to true.
-  - >-
-    In a replicated bucket, the delete of a key that does not exist adds a delete marker, as on AWS. A lifecycle rule with
-    ``expire_delete_marker`` removes such markers.
 minor_changes:
   - >-
     ``retrieve.yml`` takes ``minio_retrieve_time``, and then brings back each key as it was, from the cluster's own versions or from a replica.

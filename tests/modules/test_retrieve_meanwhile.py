@@ -12,12 +12,15 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._recovery import retrieve_job
+from ansible_collections.oracle1.minio.plugins.module_utils._recovery import (
+    retrieve_bucket,
+    retrieve_job,
+)
 from tests.modules.backup_sites import NAME, Backup, sites
 from tests.modules.test_retrieve import BUCKET, arrive, renew, served, time_of
-from tests.support.replicas import version_ids
+from tests.support.replicas import other_site, replicate, version_ids
 from tests.support.s3 import must
-from tests.support.waiting import until
+from tests.support.waiting import eventually, until
 
 nightly = pytest.mark.nightly
 
@@ -109,6 +112,7 @@ def test_no_read_finds_an_old_version_while_a_history_arrives(backup: Backup) ->
     reader.join()
     assert seen == {(ids[-1], 200)}
     assert version_ids(backup.cluster, BUCKET) == ids[::-1]
+    assert len(list(backup.cluster.directory.glob(f"*/{NAME}/key/xl.meta"))) == 3
 
 
 @nightly
@@ -143,3 +147,50 @@ def test_job_needs_the_lease_of_its_run_and_stops_with_its_backup(backup, monkey
     after_the_plan(monkeypatch, lambda: backup.site.kill(1))
     assert "is unfinished" in backup.step("retrieve", path=NAME)
     assert served(backup) == {}
+
+
+@nightly
+def test_version_that_is_deleted_before_the_listing_stays_deleted(backup, monkeypatch) -> None:
+    version, plan = backup.put("key"), retrieve_bucket.Retrieval.plan
+
+    def late(step) -> None:
+        must(backup.cluster.delete(1, f"{BUCKET}/key", versionId=version))
+        plan(step)
+
+    monkeypatch.setattr(retrieve_bucket.Retrieval, "plan", late)
+    assert "changed by clients meanwhile" in backup.step("retrieve", path=NAME)
+    assert served(backup) == {}
+
+
+@nightly
+def test_lease_is_renewed_while_all_jobs_wait_for_the_backup(backup, monkeypatch) -> None:
+    for number in range(10):
+        backup.put(f"{number}")
+    renew(backup)
+    monkeypatch.setattr(retrieve_job, "BATCH_KEYS", 1)
+    monkeypatch.setattr(retrieve_job, "RENEWAL", 0.2)
+    lease, renewals = retrieve_job.Run._lease, []
+
+    def counted(run, method: str):
+        answer = lease(run, method)
+        renewals.append(method)
+        if renewals.count("PUT") == 15:
+            backup.site.thaw(1)
+        return answer
+
+    monkeypatch.setattr(retrieve_job.Run, "_lease", counted)
+    after_the_plan(monkeypatch, lambda: backup.site.freeze(1))
+    assert "Came back: 10 keys" in backup.step("retrieve", path=NAME)
+
+
+@nightly
+def test_second_replica_gets_a_restored_history_with_its_delete_marker(backup: Backup) -> None:
+    backup.put("key")
+    must(backup.cluster.delete(1, f"{BUCKET}/key"))
+    arrive(backup)
+    renew(backup, lifecycle=[{"id": "old", "expire_days": 900}])
+    with other_site(backup.cluster) as second:
+        replicate(backup.cluster, second, BUCKET, options=["--priority=9"], without="delete")
+        backup.step("retrieve", path=NAME, history=True)
+        ids = version_ids(backup.site, BUCKET)
+        assert eventually(lambda: version_ids(second, BUCKET) == ids)

@@ -82,7 +82,7 @@ class Retrieval:
             elif key.remark:
                 outcome.remarks[key.remark].add(name)
             for version, error in key.beyond_repair.items():
-                outcome.failed.add(f"{name} (version {version}): no replica has it, and {error}")
+                outcome.failed.add(f"{name} (version {version}): {error}")
             if key.copies:
                 self._add(key, name, now)
 

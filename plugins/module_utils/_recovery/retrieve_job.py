@@ -71,7 +71,7 @@ def _spare(free: int, total: int) -> int:
 
 
 class Run:
-    """While it lasts, the cluster records the deletes that find nothing, and no job undoes them.
+    """While it lasts, the cluster records the deletes that leave no trace, and no job undoes them.
 
     `began` is the cluster's time at the start, in the format of listings. Check mode has no lease.
     """
@@ -79,10 +79,11 @@ class Run:
     def __init__(self, client: Client) -> None:
         self._client, self._id, self._ended = client, str(uuid.uuid4()), threading.Event()
         self._renewer = threading.Thread(target=self._renew, daemon=True)
-        self.began = "9999"
+        # The jobs keep all connections of `client` busy.
+        self._other, self.began = client.like(), "9999"
 
     def _lease(self, method: str) -> Any:
-        return _call(self._client, method, "retrieve-run", "announce the restore", id=self._id)
+        return _call(self._other, method, "retrieve-run", "announce the restore", id=self._id)
 
     def __enter__(self) -> Run:
         if not self._client.is_read_only:

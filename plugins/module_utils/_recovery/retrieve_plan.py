@@ -15,9 +15,9 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from .._api.errors import NotPossible, Rejected
-from .._operations.reading import damage, impatient
+from .._operations.reading import Cause, damage, fault_of, impatient
 from .._operations.version_copy import METADATA, head, only
-from .._operations.versions import Bucket, Version, joined, served
+from .._operations.versions import Bucket, Labels, Version, joined, served
 from .expiry import Expiry
 from .replicas import is_key
 
@@ -31,6 +31,7 @@ class Remark(Enum):
     DELETED_THERE = "are deleted on a replica, and stay because this cluster serves them"
     EXPIRED = "have expired by the bucket's lifecycle rules, and do not come back"
     LATER = "did not exist at that time, and stay. rewind.yml hides such keys"
+    UNVERSIONED = "are excluded from versioning, and stay because a copy would destroy them"
     CHANGED = "were changed by clients meanwhile, and stay as the clients left them"
 
 
@@ -46,7 +47,7 @@ class Wish(NamedTuple):
 class Copy(NamedTuple):
     """A version to store. `places` has it: OWN, or the position of a replica.
 
-    kind: "lost" keeps its ID and time, "damaged" replaces its own ID, and "again" is a new version.
+    kind: "lost" keeps its ID and time, "damaged" replaces itself, and "again" is a new version.
     """
 
     kind: str
@@ -54,14 +55,18 @@ class Copy(NamedTuple):
     places: dict[int, Version]
 
     def as_request(self) -> dict[str, Any]:
-        version, first = self.version, next(iter(self.places.values()))
+        # The job takes the first place that can be read.
+        order = sorted(
+            self.places, key=lambda one: (one == OWN, _lock(self.places[one])), reverse=True
+        )
+        version, first = self.version, self.places[order[0]]
         parts, labels = first.etag.partition("-")[2], first.labels
         request = {
             "id": str(uuid.uuid4()) if self.kind == "again" else version.id,
             "time": self.kind != "again" and version.modified,
             "from": first.id,
             "own": OWN in self.places,
-            "replicas": [place for place in self.places if place != OWN],
+            "replicas": [place for place in order if place != OWN],
             "size": version.size,
             "parts": parts.isdigit() and int(parts),
             "marker": version.marker,
@@ -82,7 +87,7 @@ class Key:
     places: dict[str, dict[int, Version]] = field(default_factory=dict)
     copies: list[Copy] = field(default_factory=list)
     remark: Remark | None = None
-    # The unreadable versions that no replica has, with their errors.
+    # The unreadable versions that stay, with their errors.
     beyond_repair: dict[str, str] = field(default_factory=dict)
 
     def add(self, place: int, history: list[Version]) -> None:
@@ -110,7 +115,7 @@ class Key:
     def as_request(self) -> dict[str, Any]:
         versions = [copy.as_request() for copy in self.copies]
         top, serves = self.copies[0], served(self.ours)
-        is_newest = not self.ours or top.version.modified > self.ours[0].modified
+        is_newest = not self.ours or top.version.modified[:-1] > self.ours[0].modified[:-1]
         if top.kind == "again" or top.kind == "lost" and is_newest:
             serves = "" if top.version.marker else versions[0]["id"]
         return {
@@ -204,6 +209,8 @@ class Planner:
             key.remark = Remark.LATER if served(key.ours) else None
         elif served(key.ours) == then.id or key.ours and key.name.endswith("/"):
             pass
+        elif key.ours and self.bucket.excludes(key.name):
+            key.remark = Remark.UNVERSIONED
         elif key.ours and key.ours[0].modified > self.wish.began:
             key.remark = Remark.CHANGED
         # An expiry is not replicated. Where the cluster has the key, its history tells.
@@ -253,11 +260,22 @@ class Planner:
     def _add_damaged(self, key: Key) -> None:
         stays = [] if key.copies else key.ours[:1]
         for version in key.ours if self.wish.history else stays:
-            if not version.marker and (error := damage(self._impatient, version)):
-                if places := _replicas(key, version):
-                    key.copies.append(Copy("damaged", version, places))
-                else:
-                    key.beyond_repair[version.id] = error
+            fault = None if version.marker else fault_of(self._impatient, version)
+            if not fault or fault.cause is Cause.GONE:
+                continue
+            places = _replicas(key, version)
+            if fault.cause not in (Cause.DATA, Cause.SSE_C_DATA):
+                key.beyond_repair[version.id] = f"{fault.text}, which is no damage of its data"
+            elif not places:
+                key.beyond_repair[version.id] = f"no replica has it, and {fault.text}"
+            else:
+                key.copies.append(Copy("damaged", version, places))
+
+
+def _lock(version: Version) -> tuple[bool, bool, str]:
+    """Sorts stricter locks last."""
+    labels = version.labels or Labels("", "", False, False)
+    return labels.hold, labels.mode == "COMPLIANCE", labels.retained_until
 
 
 def _replicas(key: Key, version: Version) -> dict[int, Version]:

@@ -32,15 +32,24 @@ def test_delete_of_a_key_that_only_the_replica_has_reaches_it_after_an_outage(no
         must(nodes.set(1, bucket, "lifecycle", MARKERS))
         for key in ("single", "bulk", "stays"):
             must(site.put(1, f"{bucket}/{key}", b"x"))
+        must(site.put(1, f"{bucket}/online", b"x"))
+        must(nodes.put(1, f"{bucket}/stays/below", b"x"))
+        (below,) = version_ids(nodes, bucket)
+        must(nodes.delete(1, f"{bucket}/nowhere"))
+        must(nodes.delete_all(1, bucket, [("nowhere", ""), ("online", "")]))
+        assert eventually(lambda: site.get(1, f"{bucket}/online").status == 404, 10)
+        until("the marker's expiry", lambda: version_ids(nodes, bucket) == [below])
+        assert site.get(1, bucket, versions="", prefix="nowhere").all("Key") == []
         site.stop(1)
+        must(nodes.delete(1, f"{bucket}/stays"))
         for name in (bucket, other):
             must(nodes.delete(1, f"{name}/single"))
             assert must(nodes.delete_all(1, name, [("bulk", "")])).all("Error") == []
         assert version_ids(nodes, other) == []
-        assert not eventually(lambda: len(version_ids(nodes, bucket)) != 2, 5)
+        assert not eventually(lambda: len(version_ids(nodes, bucket)) != 3, 5)
         site.start(1)
-        assert eventually(lambda: site.list(1, bucket).all("Key") == ["stays"], 90)
-        assert eventually(lambda: not version_ids(nodes, bucket), 90)
+        assert eventually(lambda: site.list(1, bucket).all("Key") == ["stays", "stays/below"], 90)
+        assert eventually(lambda: version_ids(nodes, bucket) == [below], 90)
 
 
 @fixed_by("stricter-lock-arrives", **ONE)
