@@ -1,13 +1,14 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure a restore from the backup site against `mc mirror`, as a Markdown table.
+"""Measure retrieve.yml against `mc mirror`, and compare.yml against `mc diff`, as a Markdown table.
 
     PYTHONPATH=collections .venv/bin/python -m benchmarks.retrieve
 
 A backup site with one drive and a cluster with three run on loopback. The backup has objects of 4 KiB, which are
 hard links to one real object. Each tool copies them into an empty bucket, and the result is counted. CPU time and
-memory are those of the tool's process on the controller, without Ansible's start. `--objects 200` is a smoke test.
+memory are those of the tool's process on the controller, without Ansible's start. The ratio is that of the
+seconds to those of mc. `--objects 200` is a smoke test.
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ import tempfile
 import time
 from collections.abc import Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from tests.modules.backup_sites import NAME, Backup, sites
 from tests.support.builds import mc_binary
@@ -31,8 +33,13 @@ from tests.support.s3 import VERSIONING, must
 MODULE = [sys.executable, "-m", "ansible_collections.oracle1.minio.plugins.modules.standby"]
 
 
-def measure(command: list[str], environment: Mapping[str, str], given: str = "") -> str:
-    """Run a command, and return the cells for its seconds, CPU seconds and peak memory."""
+class Cost(NamedTuple):
+    seconds: float
+    cpu_seconds: float
+    megabytes: int
+
+
+def measure(command: list[str], environment: Mapping[str, str], given: str = "") -> Cost:
     began = time.monotonic()
     with tempfile.TemporaryFile() as output:
         process = subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=output)
@@ -44,34 +51,33 @@ def measure(command: list[str], environment: Mapping[str, str], given: str = "")
         while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
             status = Path(f"/proc/{process.pid}/status").read_text().partition("VmHWM:")[2]
             peak = int(status.split()[0]) if status else peak
-            time.sleep(0.05)
+            time.sleep(0.01)
         _pid, process.returncode, usage = ended
         output.seek(0)
         if process.returncode:
             sys.exit(f"{command[-1]} has failed: {output.read()[-2000:]!r}")
-    seconds = time.monotonic() - began
-    return f"{seconds:.1f} | {usage.ru_utime + usage.ru_stime:.1f} | {peak // 1024}"
+    return Cost(time.monotonic() - began, usage.ru_utime + usage.ru_stime, peak // 1024)
 
 
-def step(backup: Backup, action: str) -> str:
+def step(backup: Backup, action: str, **options: str) -> Cost:
     given = {
         "action": action,
         "cluster": "oracle1",
         "manifest": json.dumps(backup.manifest),
-        "path": "/",
+        **options,
     }
     return measure(
         MODULE, os.environ, json.dumps({"ANSIBLE_MODULE_ARGS": account(backup.cluster) | given})
     )
 
 
-def mirror(backup: Backup) -> str:
+def mirror(backup: Backup) -> Cost:
     must(backup.cluster.put(1, "/mirror", b""))
     must(backup.cluster.set(1, "/mirror", "versioning", VERSIONING % b"Enabled"))
     return mc(backup, "mirror", "mirror")
 
 
-def mc(backup: Backup, command: str, bucket: str) -> str:
+def mc(backup: Backup, command: str, bucket: str) -> Cost:
     """Measure a command of mc, from the backup to a bucket of the cluster."""
     hosts = {
         f"MC_HOST_{name}": nodes.url(1).replace("://", f"://{ACCESS_KEY}:{SECRET_KEY}@")
@@ -98,22 +104,53 @@ def fill(backup: Backup, count: int) -> None:
         (folder / "xl.meta").hardlink_to(original)
 
 
+def check_count(backup: Backup, bucket: str, count: int) -> None:
+    folders = os.walk(backup.cluster.drive(1) / bucket)
+    if (found := sum("xl.meta" in files for _folder, _below, files in folders)) != count:
+        sys.exit(f"{bucket} has {found} of {count} objects")
+
+
+def rows(backup: Backup, count: int) -> list[tuple[str, Cost, Cost]]:
+    """Return each tool with its cost, and that of the mc command that does the same."""
+    fill(backup, count)
+    whole = step(backup, "retrieve", path="/")
+    check_count(backup, NAME, count)
+    compared, diff = step(backup, "compare"), mc(backup, "diff", NAME)
+
+    backup.lose_cluster()
+    backup.configure()
+    aged = {"x_minio_source_mtime": "2020-01-01T00:00:00Z"}
+    older = must(backup.cluster.put(1, f"/{NAME}/first", b"older", **aged)).version
+    skipping = step(backup, "retrieve", path="/", newer="skip")
+    check_count(backup, NAME, count)
+    if backup.cluster.get(1, f"/{NAME}/first").version != older:
+        sys.exit("the key with a newer version on the backup site was not left out")
+
+    mirrored = mirror(backup)
+    check_count(backup, "mirror", count)
+    return [
+        ("`retrieve.yml`", whole, mirrored),
+        ("`retrieve.yml`, one key left out", skipping, mirrored),
+        ("`mc mirror`", mirrored, mirrored),
+        ("`compare.yml`", compared, diff),
+        ("`mc diff`", diff, diff),
+    ]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--objects", type=int, nargs="+", default=[5000, 50_000])
-    print("| objects | tool | seconds | CPU seconds | MB |\n|---|---|---|---|---|")
-    for count in parser.parse_args().objects:
+    parser.add_argument("--objects", type=int, nargs="+", default=[500, 5000, 50_000])
+    counts = parser.parse_args().objects
+    print("| objects | tool | seconds | ratio | CPU seconds | MB |\n|---|---|---|---|---|---|")
+    for count in counts:
         with tempfile.TemporaryDirectory() as folder, sites(Path(folder), {}, {}) as backup:
-            fill(backup, count)
-            print(f"| {count:,} | `retrieve.yml` | {step(backup, 'retrieve')} |", flush=True)
-            print(f"| {count:,} | `compare.yml` | {step(backup, 'compare')} |", flush=True)
-            print(f"| {count:,} | `mc diff` | {mc(backup, 'diff', NAME)} |", flush=True)
-            print(f"| {count:,} | `mc mirror` | {mirror(backup)} |", flush=True)
-            for bucket in (NAME, "mirror"):
-                if (
-                    found := len(list((backup.cluster.drive(1) / bucket).rglob("xl.meta")))
-                ) != count:
-                    sys.exit(f"{bucket} has {found} of {count} objects")
+            for tool, cost, rival in rows(backup, count):
+                ratio = "" if cost is rival else f"{cost.seconds / rival.seconds:.2f}"
+                print(
+                    f"| {count:,} | {tool} | {cost.seconds:.2f} | {ratio} "
+                    f"| {cost.cpu_seconds:.1f} | {cost.megabytes} |",
+                    flush=True,
+                )
 
 
 if __name__ == "__main__":
