@@ -38,6 +38,9 @@ EMERGENCIES = (ROOT / "docs/emergencies.md").read_text()
 RECOVER = commands(
     EMERGENCIES.split("## The cluster is lost")[1].split("\n## ")[0].replace("\\\n", "")
 )
+(GO_BACK,) = commands(
+    EMERGENCIES.split("## A file was deleted or overwritten")[1].split("\n## ")[0]
+)
 BACK_UP = commands(SETTINGS_GUIDE)[0]
 COPY, MARK, DEPLOY, RESTORE, CONFIGURE, FILL, CHECK = (
     line for line in commands(SETTINGS_GUIDE) if "inventories/drill" in line
@@ -183,7 +186,7 @@ def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3, w
         run(folder, line)
     assert "has 1 keys as the backup serves them" in run(folder, CHECK)
     drill = client(folder, "drill1")
-    assert versions(drill) == versions(s3)
+    assert versions(drill) == versions(s3)[:1]
     drill.put_object(**REPORT, Body=b"test data")
     drill.put_object(Bucket=REPORT["Bucket"], Key="smoke-test", Body=b"test data")
     with pytest.raises(drill.exceptions.ClientError, match="ReplicationConfigurationNotFound"):
@@ -197,8 +200,20 @@ def test_lost_object_comes_back(folder, s3):
     before = versions(s3)
     assert not ssh("minio1", "rm", "-r", "/mnt/minio/drive1/oracle1-backups/report.pdf").returncode
     assert versions(s3) == []
+    assert "Plan for oracle1-backups: 1 keys" in run(folder, f"{RETRIEVE} --check")
+    assert versions(s3) == []
     run(folder, RETRIEVE)
+    assert versions(s3) == before[:1]
+    run(folder, f"{RETRIEVE} -e minio_retrieve_history=true")
     assert versions(s3) == before
+
+
+def test_overwritten_object_comes_back(folder, s3):
+    newest, body = versions(s3)[0]
+    s3.put_object(**REPORT, Body=b"overwritten")
+    run(folder, re.sub(r"(?<=_time=)\S+", newest["LastModified"].isoformat(), GO_BACK))
+    assert s3.get_object(**REPORT)["Body"].read() == body
+    assert "are complete" in run(folder, COMPARE)
 
 
 def test_lost_cluster_comes_back(folder, s3, webhook):
