@@ -233,6 +233,16 @@ def test_commands_in_the_guides_use_only_existing_programs_options_and_files(pat
     )
 
 
+def test_table_of_rescues_uses_only_existing_playbooks_and_variables() -> None:
+    table = repository.text("docs/emergencies.md").partition("| what was lost |")[2]
+    rows = table.partition("\n\n")[0].splitlines()[2:]
+    assert rows
+    for row in rows:
+        command = re.findall(r"`([^`]+)`", row.split("|")[2])[0]
+        words = shlex.split(f"ansible-playbook -i inventories/prod playbooks/{command}")
+        agree(check_command(words))
+
+
 def outside_secure_path(text: str) -> list[str]:
     """Return a fault for each command that root runs on a host, and that Red Hat's sudo does not find."""
     programs = "|".join(OUTSIDE_SECURE_PATH)
