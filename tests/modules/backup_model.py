@@ -9,258 +9,278 @@ At its end, clients read what the model says, unless a failed step has named the
 from __future__ import annotations
 
 import contextlib
-import random
 import shutil
 import threading
-from collections.abc import Iterator
-from dataclasses import dataclass, field
-from typing import NamedTuple
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 
+from tests.modules.backup_bystanders import Clients, Link, Listener
+from tests.modules.backup_history import AGED, AGING, PURGED, SINGLES, History, Stored, empty_trash
 from tests.modules.backup_sites import NAME, Backup, rot
-from tests.support.nodes import Nodes
-from tests.support.replicas import version_ids
-from tests.support.s3 import TAGS, must
-from tests.support.waiting import until
+from tests.support.waiting import eventually
 
-KEYS = [f"{folder}/{number}.dat" for folder in ("a", "b/c") for number in range(6)]
-# Above the size up to which a server keeps the data in xl.meta.
-LARGE = 400_000
+# The version IDs and delete markers of each key, and the ID that each key serves.
+Listing = tuple[dict[str, dict[str, bool]], dict[str, str]]
 
 
-class Story(NamedTuple):
-    """encrypts: which sites encrypt everything. rot: when the backup is damaged."""
-
-    encrypts: str = "none"
-    excluded: bool = False
-    tier: bool = False
-    rot: str = "never"
-    loss: str = "cluster"
-    interrupted: bool = False
-
-    @classmethod
-    def drawn(cls, seed: int) -> Story:
-        pick = random.Random(seed).choice
-        return cls(
-            pick(("none", "backup", "both")),
-            pick((False, False, True)),
-            pick((False, True)),
-            pick(("never", "before compare", "after compare")),
-            pick(("cluster", "keys", "shards")),
-            pick((False, True)),
-        )
-
-
-@dataclass
-class Stored:
-    """A version, or a delete marker if it has no body."""
-
-    id: str
-    body: bytes | None
-    tag: str = ""
-
-
-@dataclass
 class Model:
-    """`keys` has each key's versions, oldest first. `named` has the text of each failed step."""
+    """`planned` has what each key should serve after the restore. `named` has the excused failures."""
 
-    backup: Backup
-    story: Story
-    random: random.Random
-    keys: dict[str, list[Stored]] = field(default_factory=dict)
-    named: str = ""
-    faults: list[str] = field(default_factory=list)
+    def __init__(self, history: History, link: Link, listener: Listener) -> None:
+        self.history, self.link, self.listener = history, link, listener
+        self.story, self.backup, self.cluster = history.story, history.backup, history.cluster
+        self.clients = Clients(history)
+        self.planned: dict[str, Stored | None] = {}
+        self.options: dict[str, object] = {"history": self.story.mode == "history"}
+        self.named, self.is_unreadable = "", False
+        self.faults: list[str] = []
 
-    @property
-    def cluster(self) -> Nodes:
-        return self.backup.cluster
-
-    def put(self, key: str, size: int = 0, **headers: str) -> None:
-        body = self.random.randbytes(size or self.random.choice((0, 900, LARGE)))
-        version = must(self.cluster.put(1, f"/{NAME}/{key}", body, **headers)).version
-        self.keys.setdefault(key, []).append(Stored(version or "null", body))
-
-    def put_with_gaps(self, key: str) -> None:
-        s3 = self.cluster.s3(request_checksum_calculation="when_required")
-        where = {"Bucket": NAME, "Key": key}
-        where["UploadId"] = s3.create_multipart_upload(**where)["UploadId"]
-        parts = {1: self.random.randbytes(5 << 20), 3: self.random.randbytes(6 << 20), 7: b"end"}
-        done = [
-            {"PartNumber": n, "ETag": s3.upload_part(**where, PartNumber=n, Body=body)["ETag"]}
-            for n, body in parts.items()
-        ]
-        version = s3.complete_multipart_upload(**where, MultipartUpload={"Parts": done})
-        self.keys[key] = [Stored(version["VersionId"], b"".join(parts.values()))]
-
-    def delete(self, key: str) -> None:
-        if self.current(key):
-            self.keys[key].append(
-                Stored(must(self.cluster.delete(1, f"/{NAME}/{key}")).version, None)
-            )
-
-    def tag(self, key: str) -> None:
-        if version := self.current(key):
-            version.tag = str(self.random.randrange(1000))
-            must(self.cluster.set(1, f"/{NAME}/{key}", "tagging", TAGS % version.tag.encode()))
-
-    def undo(self, key: str) -> None:
-        if len(self.keys.get(key, ())) > 1:
-            must(self.cluster.delete(1, f"/{NAME}/{key}", versionId=self.keys[key].pop().id))
-
-    def current(self, key: str) -> Stored | None:
-        return next((one for one in self.keys.get(key, [])[-1:] if one.body is not None), None)
-
-    def change(self, count: int) -> None:
-        actions = (
-            self.put,
-            self.put,
-            self.put,
-            self.delete,
-            self.delete,
-            self.tag,
-            self.tag,
-            self.undo,
-        )
-        for _step in range(count):
-            self.random.choice(actions)(self.random.choice(KEYS))
-
-    def arrive(self) -> None:
-        def has_all() -> bool:
-            ids = {
-                one.id for history in self.keys.values() for one in history if one.body is not None
+    def run(self) -> list[str]:
+        """Return the faults."""
+        story, history = self.story, self.history
+        history.write()
+        if story.rot == "before compare":
+            rot(self.backup.site, "0-first")
+        self.compare()
+        if story.rot == "after compare":
+            rot(self.backup.site, "0-first")
+        self.planned = {key: history.current(key) for key in history.keys}
+        if story.mode == "time":
+            self.options["time"] = history.go_on()
+            self.planned["time"] = Stored("", b"good")
+        if story.wrong_key:
+            self.change_key()
+        self.lose()
+        before = self.listing()
+        if story.mode == "time":  # A key that did not exist at that time stays.
+            self.planned |= {
+                key: history.current(key) if key in before[1] else None
+                for key in history.keys
+                if not self.planned.get(key)
             }
-            version_ids(self.cluster, f"/{NAME}")
-            return ids - {"null"} <= set(version_ids(self.backup.site, f"/{NAME}"))
+        if story.interrupted and story.fits:
+            self.interrupt()
+        served = self.listing()[1]
+        self.listener.events.clear()
+        self.retrieve()
+        if story.fits:
+            self.check_served()
+            self.check_versions(before)
+        elif self.listing()[1] != served or self.arrivals(before):
+            self.faults.append("a restore that does not fit has changed the bucket")
+        self.check_events(served)
+        self.check_room()
+        return list(dict.fromkeys(self.faults))
 
-        until("the copies", has_all, 90)
-
-    def write_history(self) -> None:
-        """Change keys before the rule exists, with it, while it is removed, and with it again."""
-        backup, rules = self.backup, self.backup.bucket["replication"]
-        backup.configure(replication=[], replication_authoritative=True)
-        self.put("early")
-        self.delete("early")
-        self.change(25)
-        backup.configure(replication=rules)
-        for key in ("0-first", "kept"):
-            self.put(key, 8 * LARGE)
-        self.put_with_gaps("gaps")
-        if self.story.excluded:
-            self.put("wal/1")
-        if self.story.tier:
-            self.put("cold/1", LARGE, x_minio_source_mtime="2020-01-01T00:00:00Z")
-            until("the tier", lambda: b"COLD" in self.cluster.list(1, f"/{NAME}").body, 90)
-        self.change(25)
-        self.arrive()
-        backup.configure(replication=[])
-        self.change(15)
-        backup.configure(replication=rules)
-        self.change(10)
-        self.arrive()
+    def listing(self) -> Listing:
+        listed = self.cluster.s3().list_object_versions(Bucket=NAME)
+        versions: dict[str, dict[str, bool]] = {}
+        for kind in ("Versions", "DeleteMarkers"):
+            for item in listed.get(kind, ()):
+                versions.setdefault(item["Key"], {})[item["VersionId"]] = kind != "Versions"
+        newest = (item for item in listed.get("Versions", ()) if item["IsLatest"])
+        return versions, {item["Key"]: item["VersionId"] for item in newest}
 
     def compare(self) -> None:
         """Follow the remedies that a failure names. It must fail only for a gap."""
-        said = self.backup.step("compare")
+
+        def failure() -> str:
+            return self.backup.result("compare").get("msg", "")
+
+        said = failure()
         if "minio_resync_damaged=" in said:
             self.backup.step("repair", damaged="/")
-            said = self.backup.step("compare")
+            said = failure()
         if "minio_resync_undone=" in said:
             self.backup.undo("/")
-            said = self.backup.step("compare")
+            said = failure()
         if "resync.yml sends" in said:
-            said = self.backup.resync() or self.backup.step("compare")
-        if "are complete" not in said:
-            self.named += said
-            if not self.story.excluded:
-                self.faults.append(f"compare fails after its remedies: {said}")
+            said = self.backup.resync() or failure()
+        self.named += said
+        if said and not self.story.excluded:
+            self.faults.append(f"compare fails after its remedies: {said}")
 
-    def lose(self) -> list[str]:
-        """Return the paths to retrieve."""
-        if self.story.loss == "cluster":
+    def change_key(self) -> None:
+        """The backup site is installed again with a new vault, and keeps its drive."""
+        site = self.backup.site
+        site.environment["MINIO_KMS_SECRET_KEY"] = f"B:{'C' * 42}A="
+        site.restart()
+        Backup(self.cluster, site)
+        self.is_unreadable = bool(self.backup.result("compare", read="/").get("failed"))
+
+    def lose(self) -> None:
+        story, keys, bucket = self.story, self.history.keys, self.backup.bucket
+        if story.loss == "cluster":
             self.backup.lose_cluster()
-            self.backup.configure()
-            return ["/"]
-        if self.story.loss == "shards":
+        elif story.loss == "shards":
             for key in ("kept", "gaps"):
                 rot(self.cluster, key)
-            return [f"{NAME}/kept", f"{NAME}/gaps"]
-        for key in self.random.sample(sorted(self.keys), len(self.keys) * 2 // 3):
-            for folder in self.cluster.directory.glob(f"*/{NAME}/{key}"):
-                shutil.rmtree(folder)
-        return [NAME]
+            self.options["read"] = "/"
+        else:
+            some = self.history.random.sample(sorted(keys), len(keys) * 2 // 3)
+            for key in {*some, "kept", *AGED, *SINGLES}:
+                for folder in list(self.cluster.directory.glob(f"*/{NAME}/{key}")):
+                    shutil.rmtree(folder)
+        if story.aged:
+            bucket["lifecycle"] = bucket.get("lifecycle", []) + AGING
+        if story.room in ("quota", "none"):
+            total = sum(len(one.body or b"") for versions in keys.values() for one in versions)
+            bucket["quota"] = f"{(total >> 20) + PURGED if story.room == 'quota' else 1}MiB"
+        self.backup.configure(notification=[Listener.RULE])
 
-    @contextlib.contextmanager
-    def watched(self, crash: bool = False) -> Iterator[None]:
-        """Let a client ask for the deleted keys. crash: kill the cluster when a key has arrived."""
-        deleted, ended = [key for key in self.keys if not self.current(key)], threading.Event()
-        before = self.count_files()
-
-        def watch() -> None:
-            while not ended.wait(0.005):
-                if crash and self.count_files() > before + 3:
-                    self.cluster.kill(1)
-                    return
-                self.check_deleted(self.random.sample(deleted, 1), "during the restore")
-
-        (thread := threading.Thread(target=watch)).start()
-        try:
-            yield
-        finally:
-            ended.set()
-            thread.join()
-        if not self.cluster.processes:
-            self.cluster.start(1)
-            self.check_deleted(deleted, "between two runs")
-
-    def count_files(self) -> int:
-        return sum((self.cluster.drive(1) / NAME / key / "xl.meta").exists() for key in self.keys)
-
-    def check_deleted(self, keys: list[str], when: str) -> None:
-        for key in keys:
-            fault = f"the deleted key {key} is served {when}"
-            served = self.cluster.request(1, "HEAD", f"/{NAME}/{key}").status == 200
-            if served and fault not in self.faults and not self.is_excused(key):
-                self.faults.append(fault)
+    def expected(self) -> dict[str, Stored | None]:
+        return self.planned | self.clients.changed
 
     def is_excused(self, key: str) -> bool:
         return f"{NAME}/{key}" in self.named
 
-    def retrieve(self, paths: list[str]) -> None:
-        if self.story.interrupted:
-            with self.watched(crash=True):
-                self.backup.step("retrieve", path=paths[0])
-        for path in paths:
-            with self.watched():
-                said = self.backup.step("retrieve", path=path)
-            if "have not" in said and self.story.rot == "after compare":
-                self.named += f"{NAME}/0-first" if f"{NAME}/0-first" in said else ""
-            elif " have not" in said or "came back." not in said and "has all" not in said:
-                self.faults.append(f"retrieve fails: {said[:300]}")
+    def check_deleted(self, when: str) -> None:
+        for key, version in self.expected().items():
+            if version is None and not self.is_excused(key):
+                if self.cluster.request(1, "HEAD", f"/{NAME}/{key}").status == 200:
+                    self.faults.append(f"the deleted key {key} is served {when}")
 
-    def check(self) -> None:
-        for key, history in self.keys.items():
-            if self.is_excused(key):
+    @contextlib.contextmanager
+    def watched(self, delay: Callable[[str, str], None]) -> Iterator[None]:
+        """Let a client ask for the deleted keys, and delay the downloads."""
+        ended, usual = threading.Event(), self.link.delay
+
+        def watch() -> None:
+            while not ended.wait(0.02):
+                self.check_deleted("during the restore")
+
+        self.link.delay = delay
+        with ThreadPoolExecutor(1) as pool:
+            watcher = pool.submit(watch)
+            try:
+                yield
+            finally:
+                self.link.delay = usual
+                ended.set()
+        watcher.result()
+
+    def interrupt(self) -> None:
+        """Kill the cluster while one key is on its way, and others have arrived."""
+
+        def crash(key: str, _version: str) -> None:
+            if key == "kept" and self.cluster.processes:
+                time.sleep(1)
+                self.cluster.kill(1)
+
+        with self.watched(crash):
+            self.backup.step("retrieve", path=NAME, **self.options)
+        self.cluster.start(1)
+        self.check_deleted("between two runs")
+
+    def await_lifecycle(self, key: str, version: str) -> None:
+        """The oldest version of a deleted key is slow, until the rules have removed what has arrived of it."""
+        if key == AGED[0] and version == self.history.keys[key][0].id:
+            time.sleep(1)
+            eventually(
+                lambda: (
+                    not self.cluster.get(1, f"/{NAME}", versions="", prefix=key).all("VersionId")
+                ),
+                40,
+            )
+
+    def retrieve(self) -> None:
+        story = self.story
+        if story.loss == "shards":
+            self.retrieve_path(f"{NAME}/gaps", self.await_lifecycle)
+        if story.aged and story.mode == "history" and story.fits and not story.wrong_key:
+            self.retrieve_path(f"{NAME}/{AGED[0]}", self.await_lifecycle)
+        rounds = self.clients.rounds([key for key, version in self.planned.items() if version])
+        first, racing = threading.Lock(), []
+
+        def let_clients_act(_key: str, _version: str) -> None:
+            """One round lies between the plan and the first download. The other races the copies."""
+            with first:
+                if story.clients and not racing:
+                    racing.extend(pool.submit(next, rounds) for _round in range(2))
+                    racing[0].exception()
+
+        with ThreadPoolExecutor(1) as pool:
+            self.retrieve_path("/" if story.loss == "cluster" else NAME, let_clients_act)
+        for one in racing:
+            one.result()
+        if story.clients and story.fits and not racing:
+            self.faults.append("no download has let the clients act")
+
+    def retrieve_path(self, path: str, delay: Callable[[str, str], None]) -> None:
+        with self.watched(delay):
+            said = self.backup.result("retrieve", path=path, **self.options).get("msg", "")
+        if not self.story.fits or self.is_unreadable:
+            if not said:
+                self.faults.append("a restore passes that cannot be done")
+        elif self.story.rot == "after compare" and f"{NAME}/0-first" in said:
+            self.named += f"{NAME}/0-first"
+        elif said:
+            self.faults.append(f"retrieve fails: {said[:600]}")
+
+    def check_served(self) -> None:
+        self.check_deleted("after the restore")
+        for key, version in self.expected().items():
+            if version is None or self.is_excused(key):
                 continue
-            path, current = f"/{NAME}/{key}", self.current(key)
-            got = self.cluster.get(1, path)
-            if current is None:
-                self.check_deleted([key], "after the restore")
-            elif (got.status, got.body) != (200, current.body):
-                self.faults.append(f"{key} gives {got.status} and not its bytes")
-            elif self.cluster.get(1, path, tagging="").one("Value") != current.tag:
-                self.faults.append(f"{key} has another tag")
-            for version in history[:-1]:
-                got = self.cluster.get(1, path, versionId=version.id)
-                if got.status != 405 if version.body is None else got.body != version.body:
-                    self.faults.append(f"an old version of {key} gives {got.status}")
+            got = self.cluster.get(1, path := f"/{NAME}/{key}")
+            if (got.status, got.body) == (200, version.body):
+                if self.cluster.get(1, path, tagging="").one("Value") != version.tag:
+                    self.faults.append(f"{key} has another tag")
+            elif key in self.clients.changed:
+                self.faults.append(f"a client's write to {key} is undone: {got}")
+            elif not (self.is_unreadable and got.status == 404):
+                self.faults.append(f"the backup was complete, but {key} gives {got}")
 
-    def run(self) -> list[str]:
-        """Return the faults."""
-        self.write_history()
-        if self.story.rot == "before compare":
-            rot(self.backup.site, "0-first")
-        self.compare()
-        if self.story.rot == "after compare":
-            rot(self.backup.site, "0-first")
-        self.retrieve(self.lose())
-        self.check()
-        return self.faults
+    def written(self) -> set[str]:
+        return {version.id for version in self.clients.changed.values() if version}
+
+    def arrivals(self, before: Listing) -> dict[str, list[str]]:
+        """Return the new versions and delete markers of each key that no client has made."""
+        found: dict[str, list[str]] = {}
+        for key, versions in self.listing()[0].items():
+            for version in versions.keys() - before[0].get(key, {}).keys() - self.written():
+                if not (versions[version] and key in self.clients.changed):
+                    found.setdefault(key, []).append(version)
+        return found
+
+    def needs_history(self, key: str) -> bool:
+        """If a rule has removed a client's lone delete marker, nothing would hide the history."""
+        is_deleted = key in self.clients.changed and not self.clients.changed[key]
+        return not (self.is_unreadable or self.story.aged and is_deleted)
+
+    def check_versions(self, before: Listing) -> None:
+        """The cluster keeps what it had. It gets the whole history, or else only the planned versions."""
+        whole = self.story.mode == "history"
+        for key, versions in self.history.keys.items():
+            for version in () if key in AGED or self.is_excused(key) else versions:
+                got = self.cluster.get(1, f"/{NAME}/{key}", versionId=version.id)
+                if version.id in self.clients.removed:
+                    if got.status == 200:
+                        self.faults.append(f"a version of {key} that a client removed is back")
+                elif version.id in before[0].get(key, ()) or whole and self.needs_history(key):
+                    if got.status != 405 if version.body is None else got.body != version.body:
+                        self.faults.append(f"a version of {key} gives {got}")
+        for key, ids in {} if whole else self.arrivals(before).items():
+            got, planned = (
+                self.cluster.get(1, f"/{NAME}/{key}", versionId=ids[0]),
+                self.planned.get(key),
+            )
+            if len(ids) > 1 or not planned or (got.status, got.body) != (200, planned.body):
+                self.faults.append(f"{len(ids)} versions of {key} have arrived, not as planned")
+
+    def check_events(self, before: dict[str, str]) -> None:
+        served = self.listing()[1]
+        if not eventually(lambda: self.listener.index(before) == served, 10):
+            wrong = {key for key, _id in self.listener.index(before).items() ^ served.items()}
+            self.faults.append(f"the events give another index than the bucket: {sorted(wrong)}")
+        for key, count in self.listener.created(self.written()).items():
+            if count > 1 or not self.planned.get(key):
+                self.faults.append(f"{key} is announced {count} times")
+
+    def check_room(self) -> None:
+        empty_trash(self.cluster)
+        for bucket in ["probe"] + [NAME] * (self.story.room == "quota"):
+            size = PURGED + 2 if bucket == "probe" else 1
+            if (got := self.cluster.put(1, f"/{bucket}/new", bytes(size << 20))).status != 200:
+                self.faults.append(f"no room is left for a client of {bucket}: {got}")

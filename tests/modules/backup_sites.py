@@ -46,15 +46,18 @@ class Backup:
         self.bucket |= more
         module(self.cluster, "apply", manifest=self.manifest)
 
-    def step(self, action: str, check: bool = False, **more) -> str:
-        """Return the error, or the report."""
+    def result(self, action: str, check: bool = False, **more) -> dict:
         given = {
             "action": action,
             "cluster": "oracle1",
             "manifest": json.dumps(self.manifest),
             **more,
         }
-        result = execute("standby", account(self.cluster) | given, check)
+        return execute("standby", account(self.cluster) | given, check)
+
+    def step(self, action: str, check: bool = False, **more) -> str:
+        """Return the error, or the report."""
+        result = self.result(action, check, **more)
         return result.get("msg") or " ".join(result["standby"]["report"])
 
     def undo(self, path: str) -> str:
