@@ -87,7 +87,7 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     must(cluster.delete(1, f"/{NAME}/db/undone", versionId=backup.put("db/undone", b"bad")))
     assert f"on a replica: {NAME}/db/undone (here" in backup.step("retrieve", path=NAME)
     assert re.search(
-        "Came back: 1 keys.*were skipped: .*db/undone",
+        "Came back: 1 keys.*db/undone. have a newer .*were skipped",
         backup.step("retrieve", path=NAME, newer="skip"),
     )
     assert "End a prefix with a slash" in backup.step("retrieve", path=f"{NAME}/db")

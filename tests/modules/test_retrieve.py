@@ -14,7 +14,10 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import key_list
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
+    key_list,
+    rewind_times,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import retrieve_job
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites as recovery
 from tests.modules.backup_sites import NAME, SECRET, SSE_C, Backup, kms, rot, sites
@@ -40,6 +43,7 @@ def receiver() -> Receiver:
 def backup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, receiver: Receiver):
     monkeypatch.setattr(recovery, "PATIENCE", 8)
     monkeypatch.setattr(key_list, "FOLDER", str(tmp_path / "lists"))
+    monkeypatch.setattr(rewind_times, "FOLDER", str(tmp_path / "starts"))
     with sites(tmp_path, receiver.equipment, kms("B"), tls=True) as both:
         both.configure()
         yield both
@@ -113,7 +117,9 @@ def test_default_is_the_served_version_of_each_key_with_one_event(backup: Backup
         ],
     )
     said = backup.step("retrieve", path="/")
-    assert re.search(f"Came back: 1 keys, 1 B.*have expired.*{NAME}/expired", said)
+    assert re.search(
+        "Came back: 1 keys, 1 B.*/prices.*/erased. are deleted.*/expired. have expired", said
+    )
     assert version_ids(backup.cluster, BUCKET) == [newest]
     assert (
         backup.cluster.get(1, f"{BUCKET}/prices").headers["x-amz-replication-status"] == "COMPLETED"
@@ -151,7 +157,7 @@ def test_time_brings_back_overwritten_and_deleted_keys_once(backup: Backup, plac
         "retrieve", True, path=NAME, time=time
     )
     said = backup.step("retrieve", path=NAME, time=time)
-    assert re.search(f"Came back.*did not exist at that time.*{NAME}/later\\.$", said)
+    assert re.search(f"Came back.* 1 keys .{NAME}/later. did not exist at that time", said)
     assert "Nothing has to come back" in backup.step("retrieve", path=NAME, time=time)
     s3 = backup.cluster.s3()
     for item in before:
@@ -326,3 +332,30 @@ def test_backup_site_of_1_5_0_gives_all_but_sse_c_and_its_cluster_is_refused(bac
     backup.cluster.restart(released("1.5.0"))
     for check in (True, False):
         assert "has no job for restores" in backup.step("retrieve", check, path="/")
+
+
+@nightly
+def test_second_run_to_a_time_keeps_what_clients_did_since_the_first(backup: Backup) -> None:
+    for key in ("deleted", "rotten", "stays", "written"):
+        backup.put(key, os.urandom(1 << 20))
+    time, before = time_of(backup, "written"), served(backup)
+    for nodes in (backup.cluster, backup.site):
+        rot(nodes, "rotten")
+    for key in before:
+        backup.put(key, b"bad")
+    assert "1 have failed" in backup.step("retrieve", path=NAME, time=time)
+    backup.put("written", b"new work")
+    must(backup.cluster.delete(1, f"{BUCKET}/deleted"))
+    assert re.search("2 keys .* changed by clients", backup.step("retrieve", path=NAME, time=time))
+    assert served(backup) == {"rotten": b"bad", "stays": before["stays"], "written": b"new work"}
+    backup.site.kill(1)
+    assert "rewind.yml uses this cluster's" in backup.step("retrieve", path=NAME, time=time)
+
+
+@nightly
+def test_erasure_that_was_passed_on_does_not_come_back(backup: Backup) -> None:
+    must(backup.cluster.delete(1, f"{BUCKET}/key", versionId=backup.put("key")))
+    for check, words in ((True, "1 repairs would be"), (False, "1 repairs were")):
+        assert words in backup.step("repair", check, undone=f"{NAME}/key")
+    until("the delete", lambda: backup.site.get(1, f"{BUCKET}/key").status == 404)
+    assert "Nothing has to come back" in backup.step("retrieve", path=NAME)

@@ -194,8 +194,8 @@ def check_time(bucket: Bucket, when: datetime | None) -> None:
     """Fail unless the bucket has versioning, and any time is in the server's past."""
     if bucket.versioning.findtext("Status") != "Enabled":
         raise NotPossible(
-            "versioning is not enabled, so a restore would overwrite objects. Set versioning: "
-            "enabled; only changes made with versioning can be undone"
+            "versioning is not enabled, so what was overwritten or deleted without it is gone, "
+            "and a restore would overwrite objects. Set versioning: enabled"
         )
     now = parsedate_to_datetime(bucket.client.s3("HEAD", bucket.name).headers["Date"])
     # The header has whole seconds.

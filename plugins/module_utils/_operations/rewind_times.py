@@ -16,6 +16,7 @@ from pathlib import Path
 from .._api.errors import NotPossible
 from .versions import Bucket
 
+FOLDER = "~/.cache/oracle1.minio/rewind"
 _TIME = re.compile(
     r"\[?(\d+-\d+-\d+)(?: *[Tt] *| )(\d+:\d\d?)(:\d\d?)?(\.\d+)?( *)([A-Za-z]+|[+-][\d:]+)\]?"
 )
@@ -63,8 +64,7 @@ class Undo:
 
         self._time, self.saved = time, ""
         self._scope = name(list(bucket.client.connection.endpoint), bucket.name, scope)
-        folder = os.path.expanduser("~/.cache/oracle1.minio/rewind")
-        self._path = Path(folder, f"{self._scope}-{name(time)}")
+        self._path = Path(os.path.expanduser(FOLDER), f"{self._scope}-{name(time)}")
         with contextlib.suppress(OSError):
             self.saved = self._path.read_bytes().decode()
 

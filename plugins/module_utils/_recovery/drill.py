@@ -10,16 +10,16 @@ from typing import Any
 
 from .._api.client import Client
 from .._engine.progress import Lines
-from .._operations.reading import faults
+from .._operations.reading import WINDOW, Sample, faults
 from .._operations.versions import Bucket, Tally, Version, served, side_by_side
 from .expiry import Expiry
 from .replicas import copies_of, failure, is_key, paths_of, replicated
 from .sites import Manifest
 
 
-def _selected(bucket: Bucket, path: str | None) -> Iterator[Version]:
-    for history in () if path is None else bucket.histories(path):
-        if history[0].key == path or not is_key(path or ""):
+def _selected(bucket: Bucket, path: str) -> Iterator[Version]:
+    for history in bucket.histories(path):
+        if history[0].key == path or not is_key(path):
             yield from (version for version in history if not version.marker)
 
 
@@ -33,15 +33,17 @@ def compare(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> di
     # The time of the newest version that is back, and the oldest one that is not.
     newest, oldest = "", ("~", "")
     for copies in buckets:
-        name, expiry = copies.primary.name, Expiry(copies.primary)
+        name, expiry, sample = copies.primary.name, Expiry(copies.primary), Sample()
         for ours, theirs in side_by_side(copies.primary, copies.standby):
+            sample.offer(ours)
             lines.tell(f"{restored} keys compared, now in {name}")
             if any(version.id == served(theirs) for version in ours):
                 restored, newest = restored + 1, max(newest, theirs[0].modified)
             elif served(theirs) and not expiry.hides(theirs[0], copies.standby):
                 lacking.add(f"{name}/{theirs[0].key}")
                 oldest = min(oldest, (theirs[0].modified, f"{name}/{theirs[0].key}"))
-        for version, fault in faults(copies.primary, _selected(copies.primary, paths.get(name))):
+        due = _selected(copies.primary, paths[name]) if name in paths else sample.versions
+        for version, fault in faults(copies.primary, due, 0 if name in paths else WINDOW):
             read += not fault
             if fault and fault.text:
                 unreadable.add(f"{name}/{version.key}: {fault.text}")

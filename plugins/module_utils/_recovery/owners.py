@@ -32,6 +32,10 @@ RECORDING = ("claim", "rebuild", "failback")
 RECOVERING = ("failover", "locate", "rebuild", "failback")
 # The keys of a target in which a version of this cluster is looked for.
 SAMPLE = 20
+FORMER = (
+    "A former source that still runs keeps writing into this backup. Stop it, or rotate the key of "
+    "the replication account on that site."
+)
 
 
 @dataclass(frozen=True)

@@ -68,7 +68,8 @@ def _scopes(
             )
         if option == "undone" and not any(rule["enabled"] for rule in rules):
             raise NotPossible(paused(name, rules[0]))
-        if path and not has_path(copies.primary, path):
+        is_erased = option == "undone" and is_key(path) and served(copies.standby.history(path))
+        if path and not is_erased and not has_path(copies.primary, path):
             raise NotPossible(
                 f"{variable} is {params[option]!r}, but this cluster has no such key. "
                 "End a prefix with a slash. retrieve.yml brings back a lost key"
@@ -146,6 +147,20 @@ def _put_on_top(undo: Conflict, result: Result) -> None:
         raise
     else:
         result.changed.add(_describe(undo))
+
+
+def _pass_on_erasure(scope: Scope, result: Result) -> None:
+    """A key without versions looks lost, so only a typed one is deleted on the replica, too."""
+    (copies, key, _rules), primary = scope, scope.copies.primary
+    if not is_key(key) or primary.history(key) or not served(copies.standby.history(key)):
+        return
+    if not primary.client.is_read_only:
+        answer = primary.client.object("DELETE", primary.name, key)
+        if "x-amz-delete-marker" not in answer.headers:
+            result.failed.add(f"{primary.name}/{key}: the cluster has written no delete marker")
+            result.remedies.add("upload the key, and delete it, with a rule for delete markers")
+            return
+    result.changed.add(f"{primary.name}/{key}: a delete marker on top of the replica's version")
 
 
 def _unreadable(scope: Scope, result: Result, lines: Lines) -> Iterator[tuple[Version, Fault]]:
@@ -239,6 +254,8 @@ def repair(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dic
             _repair_damage(scope, result, lines)
         for undo in () if check else undos:
             _put_on_top(undo, result)
+        for scope in undone:
+            _pass_on_erasure(scope, result)
     except Problem as problem:
         errors.append(f"The repair is unfinished: {problem}. Run it again.")
     if result.failed:
@@ -249,7 +266,7 @@ def repair(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dic
     changes = result.changed.close()
     report = [f"{result.changed.count} repairs {'would be' if check else 'were'} made.", *changes]
     report += [f"{result.read} versions were read, and are sound."] * bool(damaged)
-    if undone and not undos:
+    if undone and not undos and not changes:
         report.append(
             f"No key of {params['undone']} was undone. After a write on the replica, "
             "see docs/replication.md#resolve-conflicts."

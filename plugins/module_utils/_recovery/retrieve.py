@@ -17,14 +17,14 @@ from .._api.errors import NotPossible, Problem, about
 from .._common.basics import size
 from .._engine.progress import Lines
 from .._operations.rewind import check_time
-from .._operations.rewind_times import instant, listed_time
+from .._operations.rewind_times import Undo, instant, listed_time
 from .._operations.versions import Bucket, served, some
 from .._resources.bucket.resource import BUCKET
 from .replicas import copies_of, failure, has_path, is_key, paths_of, replicated
 from .retrieve_bucket import Outcome, Retrieval
 from .retrieve_job import Run, room
 from .retrieve_plan import Planner, Remark, Wish
-from .sites import Manifest
+from .sites import Manifest, buckets
 
 NEWER = (
     "Add -e minio_retrieve_newer=restore if this cluster has lost those versions, or "
@@ -40,7 +40,9 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     reads = paths_of("minio_recovery_read", params["read"], chosen)
     time = _time(client, list(chosen), params["time"])
     with Run(client) as run, contextlib.ExitStack() as stack:
-        wish, steps = Wish(time, params["history"], params["newer"], run.began), []
+        # An unfinished restore keeps its start, so that the next run buries no newer change.
+        start = Undo(Bucket(client, "/"), time, params["path"])
+        wish, steps = Wish(time, params["history"], params["newer"], start.saved or run.began), []
         for name, replicas in chosen.items():
             read = path if is_key(path) else reads.get(name)
             step = Retrieval(Planner(Bucket(client, name), replicas, path, read, wish), outcome)
@@ -51,6 +53,8 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
         except NotPossible as problem:
             raise NotPossible(". ".join([*errors, str(problem), "Nothing was changed"])) from None
         if plan and not client.is_read_only:
+            if time:
+                start.save(wish.began)
             outcome.lines.announce(" ".join(plan))
             for step in steps:
                 try:
@@ -58,6 +62,8 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
                 except Problem as problem:
                     errors.append(f"{step.bucket.name} is unfinished: {problem}")
     report = [*plan, *_report(steps, outcome, client.is_read_only)]
+    if params["path"] == "/" and (others := [one for one in buckets(client) if one not in chosen]):
+        report.append(f"Left out, because they have no replica: {', '.join(others)}.")
     if outcome.failed:
         errors.append(f"{outcome.failed.count} have failed: {'; '.join(outcome.failed.close())}")
     if errors:
@@ -65,6 +71,8 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
         if outcome.failed:
             again += f". {HINT}"
         raise failure(" ".join([*report, ". ".join([*errors, again])]), bool(outcome.done.keys))
+    if not client.is_read_only:
+        start.forget()
     versions = sum(step.amount.versions for step in steps)
     return {
         "versions": versions if client.is_read_only else outcome.done.versions,
@@ -88,11 +96,11 @@ def _check_options(params: Mapping[str, Any]) -> None:
         )
 
 
-def _time(client: Client, buckets: list[str], written: str) -> str:
+def _time(client: Client, names: list[str], written: str) -> str:
     """Check the buckets, too. Return the time in the format of listings, or ""."""
     with about("minio_retrieve_time"):
         time = instant(written) if written else None
-    for name in buckets:
+    for name in names:
         with about(f"bucket {name}"):
             check_time(Bucket(client, name), time)
     return listed_time(time) if time else ""
@@ -130,7 +138,12 @@ def _sources(
                 has_path(replica, below)
                 chosen[bucket].append(replica)
             except Problem as problem:
-                errors.append(f"A replica of {bucket} was left out: {problem}")
+                errors.append(f"A replica of {bucket} does not answer: {problem}")
+    if params["time"] and any(one in known and not chosen[one] for one in chosen):
+        raise NotPossible(
+            f"{'. '.join(errors)}. Only it may have the version of that time, so nothing was "
+            "changed. If you cannot wait for it, rewind.yml uses this cluster's versions alone"
+        )
     return chosen, errors
 
 
@@ -153,8 +166,10 @@ def _checked(steps: list[Retrieval], outcome: Outcome, params: Mapping[str, Any]
             obstacles.append(f"That exceeds the quota of {name}: raise it, or give a smaller path")
         if step.locked and not step.bucket.has_object_lock:
             obstacles.append(
-                f"{step.locked.count} keys would lose their locks ({step.locked}): set "
-                f"`object_lock: true` for {name} in the manifest, and run configure.yml"
+                f"{step.locked.count} keys would lose their locks ({step.locked}), because {name} "
+                "has no object lock. If it is empty, remove it with `mc rb`, give it `object_lock: "
+                "true` in the manifest, and run configure.yml. Otherwise give a path without these "
+                "keys, and copy them from the replica with `mc cp`"
             )
     if steps:
         lines.append(
@@ -190,15 +205,18 @@ def _check_path(steps: list[Retrieval], params: Mapping[str, Any]) -> None:
 
 
 def _times(step: Retrieval) -> str:
-    versions = [one for one in step.last.history if not one.marker] if step.last else []
-    named = [f"{one.modified} ({size(one.size)})" for one in versions]
-    return f"{HINT}. Its versions: {some(named, len(named), 20) or 'none'}"
+    named = [
+        f"{one.modified} ({'deleted' if one.marker else size(one.size)})"
+        for one in (step.last.history if step.last else ())
+    ]
+    return f"{HINT}. Its history: {some(named, len(named), 20)}"
 
 
 def _report(steps: list[Retrieval], outcome: Outcome, check: bool) -> Iterator[str]:
     planner = steps[0].planner
     if any(step.amount.keys for step in steps):
-        yield from outcome.planned.close() if check else [f"Came back: {outcome.done}."]
+        names = f" They are {outcome.restored}." * bool(outcome.restored)
+        yield from outcome.planned.close() if check else [f"Came back: {outcome.done}.{names}"]
     elif not outcome.failed:
         yield "Nothing has to come back."
         if is_key(planner.path) and not (planner.wish.time or planner.wish.history):
@@ -207,4 +225,4 @@ def _report(steps: list[Retrieval], outcome: Outcome, check: bool) -> Iterator[s
             yield "The keys were listed, not read. minio_recovery_read=/ also finds damage."
     for remark, tally in outcome.remarks.items():
         skipped = ", and were skipped" * (remark is Remark.DISPUTED)
-        yield f"{tally.count} keys {remark.value}{skipped}: {tally}."
+        yield f"{tally.count} keys ({tally}) {remark.value}{skipped}."

@@ -72,6 +72,7 @@ class Retrieval:
         now = listed_time(datetime.now(timezone.utc))
         # Threads are worth their cost only where each key takes requests.
         each = map if planner.read is None and not wish.time else concurrently
+        outcome.lines.tell(f"listing {self.bucket.name}")
         for number, key in enumerate(each(planner.decide, planner.listed()), 1):
             outcome.lines.tell(f"{self.bucket.name}: {number} keys listed")
             self.last, name = key, f"{self.bucket.name}/{key.name}"

@@ -29,6 +29,7 @@ class Remark(Enum):
 
     DISPUTED = "have a newer version on a replica"
     DELETED_THERE = "are deleted on a replica, and stay because this cluster serves them"
+    DELETED = "are deleted. To bring them back, add -e minio_retrieve_time=TIME"
     EXPIRED = "have expired by the bucket's lifecycle rules, and do not come back"
     LATER = "did not exist at that time, and stay. rewind.yml hides such keys"
     UNVERSIONED = "are excluded from versioning, and stay because a copy would destroy them"
@@ -36,7 +37,7 @@ class Remark(Enum):
 
 
 class Wish(NamedTuple):
-    """`time` and `began` have the format of listings. `began`: the start of this run."""
+    """`time` and `began` have the format of listings. `began`: the start of the restore."""
 
     time: str
     history: bool
@@ -188,6 +189,8 @@ class Planner:
                 key.remark = Remark.DELETED_THERE if history[0].marker else Remark.DISPUTED
                 history = list(itertools.dropwhile(lambda item: not key.has(item), history))
         if not self.wish.history:
+            if not served(history) and not all(item.marker for item in history):
+                key.remark = key.remark or Remark.DELETED
             if not served(history) or key.has(history[0]):
                 return
             if self._has_expired(key, history[0]):
@@ -211,6 +214,8 @@ class Planner:
             pass
         elif key.ours and self.bucket.excludes(key.name):
             key.remark = Remark.UNVERSIONED
+        elif self._serves_its_copy(key, then):
+            pass
         elif key.ours and key.ours[0].modified > self.wish.began:
             key.remark = Remark.CHANGED
         # An expiry is not replicated. Where the cluster has the key, its history tells.
@@ -218,7 +223,7 @@ class Planner:
             key.remark = Remark.EXPIRED
         elif then is key.history[0] and not self._has_expired(key, then):
             key.copies = [Copy("lost", _in_order(key.history)[then.id], key.places[then.id])]
-        elif not self._serves_its_copy(key, then):
+        else:
             key.copies = [Copy("again", then, key.places[then.id])]
 
     @cached_property

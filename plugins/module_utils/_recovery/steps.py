@@ -236,5 +236,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     if params["action"] != "claim":
         value |= step(client, manifest, params)
     value["changes"] = [*recorded, *value["changes"]]
-    warnings = value.pop("warnings", ())
+    warnings = [
+        *value.pop("warnings", ()),
+        *[owners.FORMER] * bool(recorded and params["takeover"]),
+    ]
     return Step(bool(value["changes"]), value, warnings=warnings)
