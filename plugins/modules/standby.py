@@ -76,7 +76,7 @@ options:
     default: false
     version_added: 2.0.0
   newer:
-    description: Whether V(retrieve) is to V(restore) or V(skip) a replica's version that is newer than the primary's.
+    description: V(restore) or V(skip) a replica's version that is newer than the primary's.
     type: str
     default: ""
     version_added: 2.0.0
