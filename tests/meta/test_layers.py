@@ -19,7 +19,7 @@ LAYERS = {
         "_resources": "_common _api _engine",
         "_manifest": "_common _api _engine _resources",
         "_operations": "_common _api _engine _resources _manifest",
-        "_recovery": "_api _engine _resources _manifest _operations",
+        "_recovery": "_common _api _engine _resources _manifest _operations",
         "_facts": "_common",
         "_converge": "_common _facts",
         "_node": "_common _api",

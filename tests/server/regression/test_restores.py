@@ -1,15 +1,18 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a replica has to learn, so that a restore from it gives what was there."""
+"""The job of a restore, and what a replica has to learn so that a restore gives what was there."""
 
 from __future__ import annotations
 
+import json
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
 import pytest
 
+from tests.server.regression.ways import ADMIN
+from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.replicas import other_site, replicate, version_ids
@@ -73,3 +76,35 @@ def test_backup_site_takes_compliance_and_then_governs_until_the_longer_date(nod
         assert eventually(lambda: theirs() == long)
         with pytest.raises(s3.exceptions.ClientError, match="WORM"):
             site.s3().delete_object(**where)
+
+
+@fixed_by("retrieve-job", **ONE)
+def test_job_stores_a_delete_marker_together_with_the_version_below_it(nodes: Nodes) -> None:
+    source, target = nodes.bucket(True), nodes.bucket(True)
+    must(nodes.set(1, target, "lifecycle", MARKERS))
+    version = must(nodes.put(1, f"{source}/key", b"x")).version
+    marker = must(nodes.delete(1, f"{source}/key")).version
+    replica = {"endpoint": nodes.url(1), "bucket": source[1:]}
+    replica |= {"accessKey": ACCESS_KEY, "secretKey": SECRET_KEY}
+    versions = [
+        {"id": marker, "time": "2020-01-02T00:00:00Z", "marker": True},
+        {
+            "id": version,
+            "time": "2020-01-01T00:00:00Z",
+            "from": version,
+            "replicas": [0],
+            "size": 1,
+        },
+    ]
+    job = {"run": "test", "bucket": target[1:], "replicas": [replica]}
+
+    def stored(*chosen: Any) -> list[str]:
+        body = json.dumps(job | {"keys": [{"key": "key", "versions": chosen}]}).encode()
+        nodes.request(1, "POST", f"{ADMIN}/retrieve", body=body)
+        return version_ids(nodes, target)
+
+    assert stored(*versions) == [], "a job needs the lease of its run"
+    nodes.request(1, "POST", f"{ADMIN}/retrieve-run", {"id": "test"})
+    assert stored(versions[1]) == [], "the key is to serve nothing"
+    assert stored(*versions) == [marker, version]
+    assert not eventually(lambda: nodes.get(1, f"{target}/key").status != 404, 3)
