@@ -99,3 +99,24 @@ func (p versionPlace) versionsAfter(o *listPathOptions, entry metaCacheEntry) ([
 	}
 	return listed, nil
 }
+
+// tiesByPool orders merged versions of equal time by pool, as reads do. The merge's own order
+// changes when one of them is deleted, and the next page would repeat others.
+func tiesByPool(merged []xlMetaV2ShallowVersion, pools [][]xlMetaV2ShallowVersion) []xlMetaV2ShallowVersion {
+	var rank map[[16]byte]int
+	for start, end := 0, 0; start < len(merged); start = end {
+		for end < len(merged) && merged[end].header.ModTime == merged[start].header.ModTime {
+			end++
+		}
+		if end-start > 1 && rank == nil {
+			rank = make(map[[16]byte]int, len(merged))
+			for position, version := range slices.Backward(slices.Concat(pools...)) {
+				rank[version.header.VersionID] = position
+			}
+		}
+		slices.SortStableFunc(merged[start:end], func(a, b xlMetaV2ShallowVersion) int {
+			return cmp.Compare(rank[a.header.VersionID], rank[b.header.VersionID])
+		})
+	}
+	return merged
+}
