@@ -8,7 +8,8 @@ breaking_changes:
     for ``standby``.
   - >-
     ``retrieve.yml`` needs the default build on the cluster, because the controller no longer copies objects. Update the cluster first.
-    It refuses locked versions for a bucket without object lock, where they lost their locks. Set ``object_lock`` to true.
+    It refuses locked versions for a bucket without object lock, where they lost their locks. Create the bucket with ``object_lock``,
+    or copy those keys with ``mc cp``.
 minor_changes:
   - >-
     ``retrieve.yml`` takes ``minio_retrieve_time``, and then brings back each key as it was, from the cluster's own versions or from a replica.

@@ -112,8 +112,11 @@ def _sources(
     """Return the replicas of each bucket of the path, and why others were left out."""
     path, existing, targets = params["path"], BUCKET.names(client), []
     name, _slash, below = path.partition("/")
-    with contextlib.suppress(*[NotPossible] * (path != "/")):  # A bucket needs no replica.
+    try:
         targets = replicated(client, manifest)
+    except NotPossible:
+        if path == "/":  # A named bucket needs no replica.
+            raise
     known = {bucket for bucket, _target in targets}
     if path != "/" and name not in known | set(existing):
         raise NotPossible(
