@@ -1,7 +1,18 @@
 ---
 # Migrate a cluster without downtime, by site replication. Clients can use both clusters meanwhile. Safe to run repeatedly.
-#   ansible-playbook playbooks/move_live.yml -i inventories/adopted -e minio_move_old_endpoint=http://old.example.com:9000
+#   ansible-playbook playbooks/move_live.yml -i inventories/adopted -e minio_move_old_endpoint=https://old.example.com:9000
 #     -e minio_move_unlink=true    when no client uses the old cluster any more
+- name: Validate the way to the old cluster
+  hosts: minio_server
+  strategy: linear
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check the old cluster's URL and account
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_operations
+        tasks_from: move/check_live
+
 - name: Deploy the new cluster
   ansible.builtin.import_playbook: deploy.yml
   vars:

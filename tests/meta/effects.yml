@@ -337,7 +337,8 @@ move minio_operations:
   - [minio_move_tasks, $PWD/site.yml, include_tasks.file, $PWD/site.yml, moving cutover]
 
 move_live minio_operations:
-  - [minio_move_old_endpoint, "http://old:9000", site_replication.sites, '"name": "old", "endpoint": "http://old:9000"']
+  - [minio_move_old_endpoint, "https://old:9000", site_replication.sites, '"name": "old", "endpoint": "https://old:9000"']
+  - [minio_move_plain_text, true, site_replication.sites, '"name": "new", "endpoint": "http://']
   - [minio_move_unlink, true, site_replication.state, absent]
   - [minio_move_skip_checks, [objects], bucket_compare.include, not tags, linked]
 

@@ -353,7 +353,7 @@ def test_live_migration_copies_all_data_from_a_container_cluster_that_is_in_use(
     live = [
         *inventory,
         "-e",
-        f"minio_move_old_endpoint={containers.endpoint.replace('9000', '9100')}",
+        f"minio_move_old_endpoint={containers.endpoint.replace('9000', '9100')} minio_move_plain_text=true",
     ]
     with Load(containers.endpoint, *containers.root, rate=5) as load:
         interrupt(
@@ -408,6 +408,7 @@ def test_single_server_moves_to_three_hosts_while_a_client_overwrites_keys():
     before = old.everything(old.root)
     assert "oracle1.minio.move_live" in adopt_for_new_hosts(old, "single").text
     live = ["-i", str(old.folder), "-e", f"minio_move_old_endpoint={old.endpoint}"]
+    live += ["-e", "minio_move_plain_text=true"]
     with overwriting(old) as written:
         run = play("move_live", *live)
         assert run.status == 0, run.text[-3000:]

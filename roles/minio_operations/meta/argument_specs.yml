@@ -238,6 +238,13 @@ argument_specs:
         description: URL of the old cluster as seen from the new hosts. It must still point to the old cluster after clients have moved.
         type: str
         default: ""
+      minio_move_plain_text:
+        description: >-
+          Whether C(move_live.yml) replicates without TLS. Objects and the secret keys of users then cross the network in plain text.
+          The old cluster then needs neither TLS nor the new CA.
+        type: bool
+        default: false
+        version_added: 2.0.0
       minio_move_unlink:
         description: Whether C(move_live.yml) ends the replication between the old cluster and the new one.
         type: bool

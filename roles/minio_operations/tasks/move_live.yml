@@ -1,20 +1,5 @@
 ---
 # Site replication copies the data to the new cluster and keeps both clusters in sync until no client uses the old one.
-- name: move_live | Require the connection settings of the old cluster
-  ansible.builtin.assert:
-    that:
-      - minio_move_old_endpoint is match('https?://')
-      - groups.minio_old | default([]) | length > 0
-      - __minio_move_old_root.name | default('') | length > 0
-      - __minio_move_old_root.secret_key | default('') | length > 0
-      - __minio_balancers | length > 0
-    quiet: true
-    fail_msg: >-
-      Replication from the old cluster to the new one was not set up. It requires minio_move_old_endpoint (the old cluster's URL as seen from the new hosts;
-      current value: {{ minio_move_old_endpoint or 'empty' }}), the old hosts in the group minio_old, the old root user as the first user in
-      minio_configure_manifest_old_root, and a host in minio_lb. playbooks/adopt.yml generates an inventory with all of these except the URL.
-  run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
-
 - name: move_live | Check the paths in the settings
   ansible.builtin.include_tasks: move/check_paths.yml
   when:
@@ -83,7 +68,16 @@
       # The next task completes the initial sync, also after an interrupted run.
       failed_when:
         - __minio_move_added is failed
-        - "'the initial sync failed' not in __minio_move_added.msg"
+        - __minio_move_added.msg is not search('the initial sync failed|x509:')
+
+    - name: move_live | Fail if the clusters do not trust each other's certificates
+      ansible.builtin.fail:
+        msg: >-
+          The clusters were not linked: {{ __minio_move_added.msg }}
+          If this names {{ __minio_move_new_endpoint }}, copy {{ __minio_ca_file }} from a new host into the folder CAs of each old server's
+          certificate directory, and restart the old servers. Otherwise add the old cluster's CA to minio_tls_extra_authorities.
+          Then run move_live.yml again (docs/migrate.md#replicate-to-the-new-hosts).
+      when: "'x509:' in __minio_move_added.msg | default('')"
 
     - name: move_live | Complete the initial sync
       oracle1.minio.replication_resync:

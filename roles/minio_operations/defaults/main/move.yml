@@ -15,6 +15,8 @@ minio_move_tasks: ""
 # The URL at which the new hosts reach the old cluster in move_live.yml. It must keep pointing to
 # the old cluster after clients have switched to the new one.
 minio_move_old_endpoint: ""
+# Whether move_live.yml replicates without TLS. Objects and the secret keys of users then cross the network in plain text.
+minio_move_plain_text: false
 # Whether move_live.yml ends the site replication between the two clusters.
 minio_move_unlink: false
 
