@@ -8,6 +8,10 @@ from tests.meta.sample import fast_templating  # noqa: F401 a fixture
 from tests.meta.test_effects import Row, observe
 
 DRIVE = {"minio_topology_host": "minio2", "minio_topology_drive": "/mnt"}
+OLD = {
+    "minio_move_old_endpoint": "https://old:9000",
+    "minio_configure_manifest_old_root": {"users": [{"name": "old", "secret_key": "secret"}]},
+}
 
 
 @pytest.mark.parametrize(
@@ -66,11 +70,22 @@ def test_update_stops_for_a_deny_that_will_bind_users(playbook: str) -> None:
 
 def test_live_move_stops_for_a_deny_that_will_bind_users() -> None:
     row = Row("move_live", "minio_operations", "", None, "failure", "", "old_deny")
-    old = {
-        "minio_move_old_endpoint": "http://old:9000",
-        "minio_configure_manifest_old_root": {"users": [{"name": "old", "secret_key": "secret"}]},
-    }
-    assert "bucket data: " in next(observe(row, old))
+    assert "bucket data: " in next(observe(row, OLD))
+
+
+@pytest.mark.parametrize(
+    ("variables", "is_refused"),
+    [
+        ({}, False),
+        ({"minio_move_old_endpoint": "http://old:9000"}, True),
+        ({"minio_tls_source": "none"}, True),
+        ({"minio_move_old_endpoint": "http://old:9000", "minio_move_plain_text": True}, False),
+    ],
+)
+def test_live_move_sends_plain_text_only_if_asked(variables, is_refused) -> None:
+    row = Row("move_live", "minio_operations", "", None, "failure", "", "old_deny")
+    first = next(observe(row, {**OLD, **variables}))
+    assert ("add -e minio_move_plain_text=true" in first) == is_refused
 
 
 def test_load_balancer_names_itself_to_nodes_that_the_run_leaves_out() -> None:

@@ -14,6 +14,7 @@ import getpass
 import io
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -34,8 +35,10 @@ from tests.modules.test_compare import api, role
 from tests.support import ROOT
 from tests.support.builds import unpatched
 from tests.support.collection.modules import runner
+from tests.support.collection.nginx import nginx
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
-from tests.support.network import free_port
+from tests.support.network import free_port, self_signed
+from tests.support.nodes import takes_writes
 from tests.support.packages import CACHE, program
 from tests.support.server import Server, running
 from tests.support.waiting import eventually
@@ -291,6 +294,49 @@ def test_live_migration_unlinks_only_equal_clusters(migration: Migration) -> Non
         old.process.kill()
         assert new.boto3().get_object(Bucket="data", Key="report")["Body"].read() == b"content"
         migration.play("move_live", **unlink)
+
+
+def test_live_migration_uses_tls_once_the_old_cluster_trusts_the_new_ca(tmp_path: Path) -> None:
+    certs = {name: self_signed(tmp_path / f"{name}-certs") for name in ("old", "new")}
+    old_ca, new_ca = ((folder / "public.crt").read_text() for folder in certs.values())
+    (certs["new"] / "CAs").mkdir()
+    (certs["new"] / "CAs/ca.crt").write_text(new_ca + old_ca)
+    with running(tmp_path / "plain", 2) as plain:
+        migration = Migration(tmp_path, plain)
+    render = {"ansible.builtin.template": {"src": "move/nginx.conf.j2", "dest": f"{tmp_path}/conf"}}
+    tasks = tmp_path / "ansible_collections/oracle1/minio/roles/minio_operations/tasks"
+    (tasks / "render.yml").write_text(json.dumps([{**render, "run_once": True}]))
+    port = free_port()
+    with running(tmp_path / "live", 1, certs["new"]) as new:
+
+        def link(old: Server) -> dict[str, Any]:
+            return {
+                **api(new),
+                "minio_api_endpoint": new.url,
+                "minio_tls_source": "files",
+                "minio_tls_dir": str(certs["new"]),
+                "minio_tls_ca_file": str(certs["new"] / "public.crt"),
+                "minio_tls_shared_name": "localhost",
+                "minio_tls_extra_authorities": old_ca,
+                "minio_server_api_port": new.port,
+                "minio_move_old_endpoint": old.url,
+                "__minio_move_port": port,
+                "__minio_move_addresses": {"results": [{"stdout": "127.0.0.1"}]},
+            }
+
+        migration.play("render", **link(new))
+        text = re.sub(
+            r"(?m)^.*(/run/minio-move|error_log|127.0.0.2:).*", "", (tmp_path / "conf").read_text()
+        )
+        with nginx(tmp_path, text, port):
+            assert not takes_writes(f"http://127.0.0.1:{port}")
+            with running(plain.directory, 2, certs["old"]) as old:
+                old.boto3().put_object(Bucket="data", Key="report", Body=b"content")
+                migration.play("move_live", "into the folder CAs of each old server", **link(old))
+            (certs["old"] / "CAs/ca.crt").write_text(old_ca + new_ca)
+            with running(plain.directory, 2, certs["old"]) as old:
+                migration.play("move_live", **link(old))
+            assert new.boto3().get_object(Bucket="data", Key="report")["Body"].read() == b"content"
 
 
 class Refusing(Wire):

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Problem, Rejected, Unreachable
+from .._api.errors import NotPossible, Problem, Rejected, Unreachable, Untrusted
 from .._engine.lists import AUTHORITATIVE, is_whole
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
@@ -359,9 +359,9 @@ def _check_new_sites(source: Source, wanted: Wanted, there: set[str]) -> None:
         )
         try:
             reason = _obstacle(own, _state(peer))
-        except Unreachable:
-            # Skip the check for a site that the controller cannot reach. Replication only needs the
-            # MinIO servers to reach each other.
+        except (Unreachable, Untrusted):
+            # Skip the check for a site that the controller cannot reach or verify. Replication only
+            # needs the MinIO servers to reach and trust each other.
             continue
         except Rejected as error:
             if error.code not in WRONG_CREDENTIALS:

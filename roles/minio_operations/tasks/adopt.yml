@@ -105,8 +105,11 @@
           - "The servers run {{ __minio_adopt_version }}. The playbooks install {{ minio_release }}."
           - "1. Review main.yml{{ ', especially the drive labels of the new hosts' if __minio_adopt_hosts else '' }}"
           - "2. ansible-vault encrypt {{ minio_adopt_into }}/group_vars/all/vault.yml"
-          - "3. ansible-playbook oracle1.minio.{{ __minio_adopt_next }} -i {{ minio_adopt_into }}"
+          - "3. ansible-playbook oracle1.minio.{{ __minio_adopt_next }} -i {{ minio_adopt_into }}{{ __minio_adopt_plain }}"
       vars:
+        __minio_adopt_plain: >-
+          {{ '   # after you have given the old cluster TLS, or with -e minio_move_plain_text=true'
+          if __minio_adopted.live_only and minio_adopt_endpoint is match('http://') else '' }}
         __minio_adopt_next: >-
           {{ 'move_live -e minio_move_old_endpoint=' ~ minio_adopt_endpoint if __minio_adopted.live_only
           else 'move' if __minio_adopt_hosts else 'site --check --diff' }}

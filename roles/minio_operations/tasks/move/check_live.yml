@@ -17,10 +17,11 @@
 - name: move | check_live | Require TLS, unless plain text is asked for
   ansible.builtin.fail:
     msg: >-
-      Nothing was changed. minio_move_old_endpoint is {{ minio_move_old_endpoint }}, so objects and the secret keys of users would cross the network
-      in plain text. Give the old cluster TLS and its https URL, or add -e minio_move_plain_text=true if you trust that network.
+      Nothing was changed. {{ 'minio_move_old_endpoint is ' ~ minio_move_old_endpoint if __minio_tls else 'minio_tls_source is none' }},
+      so objects and the secret keys of users would cross the network in plain text. Give both clusters TLS and name the old one by its https URL,
+      or add -e minio_move_plain_text=true if you trust that network.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   when:
-    - __minio_move_tls
-    - minio_move_old_endpoint is match('http://')
+    - minio_move_old_endpoint is match('http://') or not __minio_tls
+    - not minio_move_plain_text | bool
     - not minio_move_unlink | bool
