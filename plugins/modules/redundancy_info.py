@@ -143,7 +143,7 @@ def main() -> None:
             damaged = damage.find(node, account, params["drives"])
         # Afterwards, because the server retries its failed repairs when it lists them.
         found = of_node(node)
-        if damaged and found.pending:
+        if "stray" in damaged and found.pending:
             damaged["offline_drives"] = damage.offline_drives(node, account)
     except (OSError, ValueError) as error:
         module.fail_json(msg=str(error))

@@ -51,7 +51,7 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
     """Return the `damage` result of redundancy_info. A list is None if the node did not tell."""
     live = node.live()
     if not live.status:
-        return {}
+        return {"unanswered": [live.text]}
     patient = Node(node.endpoint, node.ca_path, CHECK_TIMEOUT)
     answers = {name: patient.admin("GET", name, account) for name in COMMANDS}
     settings, repairs = (one.json() if one.status == 200 else {} for one in answers.values())
@@ -60,7 +60,7 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
         "unanswered": [
             f"{name}: {DENIED if one.status == 403 else one.text}"
             for name, one in answers.items()
-            if one.status in (0, 403) or one.status >= 500
+            if one.status in (0, 403, 429) or one.status >= 500
         ],
         "lost_settings": settings.get("lost"),
         "unreadable_accounts": settings.get("unreadable"),

@@ -192,6 +192,11 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
     ]
 
 
+def _offline(info: Mapping[str, Any] | None) -> list[str]:
+    servers = (info or {}).get("servers") or []
+    return [one["endpoint"].rsplit(":", 1)[0] for one in servers if one.get("state") == "offline"]
+
+
 def check_redundancy(
     nodes: Mapping[str, Mapping[str, Any] | None], info: Mapping[str, Any] | None = None
 ) -> dict[str, Any]:
@@ -214,7 +219,8 @@ def check_redundancy(
     ]
     for host, damage in _damage(nodes).items():
         problems += losses.not_rebuilt(host, damage.get("lost_versions"))
-        if unanswered := damage.get("unanswered"):
+        # The checks `health` and `nodes` report a node that is down.
+        if (unanswered := damage.get("unanswered")) and host not in _offline(info):
             problems.append(
                 f"{host} did not say whether data is lost ({first(unanswered)}). Run verify.yml "
                 "again; if it still fails, read `journalctl -u minio` on that host"

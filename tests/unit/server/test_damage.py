@@ -41,7 +41,8 @@ def test_node_that_cannot_list_its_buckets_reports_no_damage(monkeypatch, tmp_pa
 
 
 @pytest.mark.parametrize(
-    ("status", "passes"), [(0, False), (403, False), (503, False), (400, True), (426, True)]
+    ("status", "passes"),
+    [(0, False), (403, False), (429, False), (503, False), (400, True), (426, True)],
 )
 def test_node_that_does_not_name_its_losses_fails_unless_its_build_cannot(
     monkeypatch, status, passes
@@ -50,6 +51,15 @@ def test_node_that_does_not_name_its_losses_fails_unless_its_build_cannot(
     monkeypatch.setattr(health.Node, "send", lambda *_: health.Answer(status, error="timed out"))
     found = damage.find(health.Node("http://127.0.0.1:1"), ("name", "secret"), [])
     assert verify.check_redundancy({"minio1": {"damage": found}})["ok"] == passes
+
+
+@pytest.mark.parametrize(("state", "passes"), [("online", False), ("offline", True)])
+def test_silent_node_has_not_named_its_losses(state, passes):
+    found = damage.find(health.Node("http://127.0.0.1:1"), ("name", "secret"), [])
+    assert "refused" in found["unanswered"][0]
+    # verify.yml reports a node that is down in other checks.
+    info = {"servers": [{"endpoint": "minio1:9001", "state": state}]}
+    assert verify.check_redundancy({"minio1": {"damage": found}}, info)["ok"] == passes
 
 
 def test_warning_stands_out_in_the_table():
