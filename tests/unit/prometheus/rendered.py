@@ -29,7 +29,12 @@ def text(thresholds: dict[str, float] | None = None, **more: Any) -> str:
         trim_blocks=True, undefined=StrictUndefined, keep_trailing_newline=True, **options
     )
     environment.filters["comment"] = lambda value: f"# {value}"
-    environment.filters |= {"from_yaml": yaml.safe_load, "to_json": json.dumps, "zip": zip}
+    environment.filters |= {
+        "from_yaml": yaml.safe_load,
+        "to_json": json.dumps,
+        "zip": zip,
+        "bool": bool,
+    }
     defaults, internal = (
         yaml.safe_load((ROLE / name / "main.yml").read_text(encoding="utf-8"))
         for name in ("defaults", "vars")
@@ -40,7 +45,7 @@ def text(thresholds: dict[str, float] | None = None, **more: Any) -> str:
     }
     defaults["minio_prometheus_runbook_url"] = "https://git.example.com/docs/alerts.md"
     return environment.from_string(body).render(
-        {**defaults, **limits, "__minio_managed": "managed", **more}
+        {**defaults, **limits, "__minio_managed": "managed", "minio_drill": False, **more}
     )
 
 
