@@ -39,6 +39,19 @@
   roles:
     - role: oracle1.minio.minio_host
 
+# The new host may have another address than the old one.
+- name: Update the other nodes' names
+  hosts: "minio_server:!{{ minio_topology_host | default('minio_server') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Update /etc/hosts if the collection manages it
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_server
+        tasks_from: names
+
 - name: Deploy the node
   hosts: "{{ minio_topology_host | default('minio_server') }}"
   strategy: linear
@@ -50,6 +63,16 @@
     - role: oracle1.minio.minio_server
       vars:
         __minio_server_new_drive_buckets: "{{ __minio_topology_cluster.info.buckets | default([]) }}"
+
+# First, because a keepalived that the others do not know would claim the VIP, too.
+- name: Update the other load balancers
+  hosts: "minio_lb:!{{ minio_topology_host | default('minio_server') }}"
+  strategy: linear
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: oracle1.minio.minio_lb
 
 - name: Deploy the node's load balancer
   hosts: "{{ minio_topology_host | default('minio_server') }}:&minio_lb"

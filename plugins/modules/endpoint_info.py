@@ -48,6 +48,12 @@ options:
     type: list
     elements: str
     version_added: 1.5.0
+  drives:
+    description: Mount points that must be mounted again at the next boot. Needs root.
+    type: list
+    elements: path
+    default: []
+    version_added: 2.0.0
   timed:
     description: Time the responses of other nodes.
     type: dict
@@ -181,6 +187,16 @@ vip_interfaces:
   returned: with O(vip)
   type: dict
   version_added: 1.5.0
+vip_fault:
+  description: Why this host could not take O(vip), or an empty string.
+  returned: with O(vip)
+  type: str
+  version_added: 2.0.0
+boot_faults:
+  description: Why a drive would not be mounted at the next boot, by path.
+  returned: with O(drives)
+  type: dict
+  version_added: 2.0.0
 services:
   description:
     - C(faults) says what is wrong with each unit of O(services) that is not running and enabled.
@@ -259,14 +275,18 @@ from urllib.parse import urlsplit
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.oracle1.minio.plugins.module_utils._converge import services
-from ansible_collections.oracle1.minio.plugins.module_utils._facts import acme, system
+from ansible_collections.oracle1.minio.plugins.module_utils._facts import acme, boot, drives, system
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import vip as free_address
 from ansible_collections.oracle1.minio.plugins.module_utils._node import (
     lb_drain,
     response_times,
     targets,
+    vrrp,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
+
+# Seconds for a new keepalived to join: two checks of nginx, with time to spare on a busy host.
+JOINING = 20
 
 
 def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
@@ -294,6 +314,8 @@ def probe(url: str, ca_path: str | None, timeout: float) -> dict[str, Any]:
 def network_state(peers: list[str], vip: str) -> dict[str, Any]:
     """Return the host's addresses, peer DNS results, VIP conflicts and load balancer state."""
     found: dict[str, Any] = {"addresses": system.addresses(), "peers": system.resolve(peers, 2)}
+    if vip:
+        found["vip_fault"] = vrrp.settled_fault(JOINING)
     rivals = free_address.rivals(vip, 0.3) if vip else None
     if rivals is not None:
         found["vip_rivals"] = rivals
@@ -306,6 +328,11 @@ def network_state(peers: list[str], vip: str) -> dict[str, Any]:
             "stopped": lb_drain.stopped(settings),
         }
     return found
+
+
+def boot_faults(paths: list[str]) -> dict[str, str]:
+    found = drives.drives({"path": path} for path in paths)
+    return {one["path"]: text for one in found if one["mounted"] and (text := boot.fault(one))}
 
 
 def service_state(module: AnsibleModule) -> dict[str, Any]:
@@ -334,6 +361,7 @@ def main() -> None:
             "peers": {"type": "list", "elements": "str", "default": []},
             "vip": {"type": "str", "default": ""},
             "services": {"type": "list", "elements": "str"},
+            "drives": {"type": "list", "elements": "path", "default": []},
             "timed": {
                 "type": "dict",
                 "options": {
@@ -372,6 +400,8 @@ def main() -> None:
     result = probe(*where)
     if module.params["services"] is not None:
         result["services"] = service_state(module)
+    if module.params["drives"]:
+        result["boot_faults"] = boot_faults(module.params["drives"])
     if module.params["timed"]:
         result["response_times"] = response_times.measure(**module.params["timed"])
     if module.params["acme"]:

@@ -49,6 +49,12 @@ options:
     type: list
     elements: str
     default: []
+  targets:
+    description: IP addresses that this host connects to, beside those of O(peers).
+    type: list
+    elements: str
+    default: []
+    version_added: 2.0.0
   unwritten:
     description: Names that should resolve without the collection's block in C(/etc/hosts).
     type: list
@@ -207,9 +213,15 @@ facts:
           type: bool
         mount:
           description:
-            - The mount's C(point), C(source), C(fstype), C(options), device C(number) and
-              C(subtree), or null if nothing is mounted. Includes the file system's C(uuid) if the
-              drive is configured with a different device.
+            - The mount's C(point), C(source), C(fstype), C(options), C(fs_options), device
+              C(number) and C(subtree), or null if nothing is mounted. Includes the file system's
+              C(uuid) if the drive is configured with a different device.
+          type: dict
+        boot:
+          description:
+            - The C(lines) of C(/etc/fstab) for the path, and whether the first C(names_drive).
+            - The drive's C(uuid), whether it can be mounted C(by_uuid), and whether it has an
+              C(other_mounter).
           type: dict
         held_by:
           description: Mount point of the file system that contains the path.
@@ -409,6 +421,9 @@ facts:
         resolves.
       type: list
       elements: dict
+    sources:
+      description: The address from which the host connects to each one of O(targets) and O(peers).
+      type: dict
     proxied:
       description:
         - Entries of O(peers) that services would reach through the HTTP proxy set in systemd's
@@ -479,6 +494,7 @@ ARGUMENTS = {
     "drives": {"type": "list", "elements": "dict", "default": [], "options": DRIVE},
     "ports": {"type": "list", "elements": "int", "default": []},
     "peers": {"type": "list", "elements": "str", "default": []},
+    "targets": {"type": "list", "elements": "str", "default": []},
     "unwritten": {"type": "list", "elements": "str", "default": []},
     "certs_dir": {"type": "str", "default": ""},
     "admin_networks": {"type": "list", "elements": "str", "default": []},
@@ -495,6 +511,8 @@ def main() -> None:
     start = time.time()
     module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
     client = system.ssh_client() if module.params["admin_networks"] else ""
+    peers = system.resolve(module.params["peers"], module.params["resolve_timeout"])
+    targets = [*module.params["targets"], *(one for peer in peers for one in peer["addresses"])]
     facts = {
         **system.system(),
         "other_python": system.other_python(),
@@ -535,7 +553,8 @@ def main() -> None:
         "ufw": firewall.ufw(APPLICATION),
         "firewall": firewall.state(),
         "certificates": system.certificates(module.params["certs_dir"]),
-        "peers": system.resolve(module.params["peers"], module.params["resolve_timeout"]),
+        "peers": peers,
+        "sources": system.sources(targets),
         "proxied": system.proxied(module.params["peers"], system.environment_of_services()),
         "only_in_block": system.only_in_block(
             module.params["unwritten"], system.read_text("/etc/hosts")

@@ -159,6 +159,8 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     table,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_services import (
+    check_boot,
+    check_failover,
     check_public_names,
     check_services,
     check_targets,
@@ -199,6 +201,7 @@ def main() -> None:
     )
     checks = check_probes(wanted, params["probes"]) if params["probes"] else []
     checks += check_services(params["probes"])
+    checks += check_boot(params["probes"]) + check_failover(params["probes"])
     checks += check_public_names(params["probes"], wanted.certificate_days)
     checks += check_targets(params["monitors"])
     # Before the first request, which fails if the server's configuration is lost.

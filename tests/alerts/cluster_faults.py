@@ -231,6 +231,11 @@ def no_load_balancer_holds_the_VIP(monitor, _nodes):  # noqa: N802 named after i
         yield ["does not respond to minio1", "does not respond to minio2"]
 
 
+def keepalived_stopped(monitor, _nodes):
+    monitor.collectors[1]["vrrp"] = True
+    yield ["minio1", "could not take the VIP"]
+
+
 def two_load_balancers_hold_the_VIP(monitor, nodes):  # noqa: N802 named after its row
     for node in (1, 2):
         monitor.collectors[node]["vip"] = f"127.0.0.1:{nodes.address(node).partition(':')[2]}"

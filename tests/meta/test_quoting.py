@@ -245,7 +245,7 @@ def test_sample_inventory_passes_preflight() -> None:
 
 
 def test_every_role_template_is_covered_by_the_quoting_tests_or_exempt() -> None:
-    others = r"/(nginx|adopt)/|\.(json|nft|xml)\.j2$|/hosts\.j2$|logrotate"
+    others = r"/(nginx|adopt)/|\.(json|nft|rules|xml)\.j2$|/hosts\.j2$|logrotate"
     unread = set(repository.under("roles/", suffix=".j2")) - set(TEMPLATES)
     repository.agree(
         [f"{path}: add it to reader()" for path in unread if not re.search(others, path)]

@@ -374,10 +374,22 @@ def evaluate_nested(name: str, value: Any) -> Any:
 
     if name == "minio_server_drives.format":
         drive = {"path": "/mnt/minio/drive1", "device": "/dev/sdb", "format": value}
-        blank = {"exists": True, "signature": "", "uuid": "", "mounted_at": []}
-        return drive_plan.plan_drives(
-            [drive], [{"path": drive["path"], "mounted": False, "device": blank}]
-        )
+        blank = {"exists": True, "signature": "", "fstype": "", "uuid": "", "mounted_at": []}
+        boot = {
+            "lines": [],
+            "names_drive": None,
+            "uuid": "",
+            "by_uuid": True,
+            "other_mounter": False,
+        }
+        found = {
+            "path": drive["path"],
+            "mounted": False,
+            "mount": None,
+            "device": blank,
+            "boot": boot,
+        }
+        return drive_plan.plan_drives([drive], [found])
     if name == "minio_release_extra.tagged":
         entry = {"component": "server", "release": "r", "version": "v", "tagged": value}
         return (

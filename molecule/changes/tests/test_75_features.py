@@ -23,7 +23,7 @@ def test_disabling_features_removes_their_services_from_the_host():
         "minio_server_scrub_days": 0,
     }
     gone = {
-        *("minio-lb-address.service", "minio-lb-clients.service"),
+        *("minio-lb-address.service", "minio-lb-clients.service", "minio-lb-watch.service"),
         *("minio-watchdog.service", ":9146"),
         *("minio-firewall.service", "table inet oracle1_minio"),
         "minio-healer.service",

@@ -97,7 +97,7 @@ def test_frozen_nginx_loses_the_vip_only_after_a_grace_period():
         ssh(first, "systemctl", "kill", "--signal=CONT", "nginx")
 
 
-@pytest.mark.parametrize("unit", [UNIT, "minio-lb-clients"])
+@pytest.mark.parametrize("unit", [UNIT, "minio-lb-clients", "minio-lb-watch"])
 def test_systemd_services_that_manage_the_vip_are_hardened(unit):
     analysis = ssh(
         GROUPS["minio_lb"][0],

@@ -18,7 +18,13 @@ from . import units
 
 NGINX, KEEPALIVED = "nginx.service", "minio-lb-address.service"
 # Units that only this collection installs. MinIO is a static binary, and needs a rolling restart.
-OWN = ("minio-watchdog.service", "minio-healer.service", "minio-lb-clients.service", KEEPALIVED)
+OWN = (
+    "minio-watchdog.service",
+    "minio-healer.service",
+    "minio-lb-clients.service",
+    "minio-lb-watch.service",
+    KEEPALIVED,
+)
 # Where packages put code. Shared memory and temporary files also appear as deleted.
 PACKAGED = ("/usr/", "/lib", "/bin/", "/sbin/", "/opt/")
 DELETED = " (deleted)"

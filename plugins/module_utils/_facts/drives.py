@@ -11,15 +11,15 @@ from __future__ import annotations
 import errno
 import json
 import os
-import re
 import stat
 import subprocess
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from . import boot
+from .boot import unescape
 from .system import read_text
 
-_OCTAL = re.compile(r"\\([0-7]{3})")
 _NOTHING_FOUND = 2
 _AMBIVALENT = 8
 
@@ -37,20 +37,17 @@ def mounts(text: str | None = None) -> dict[str, dict[str, Any]]:
         fields, source = left.split(), right.split()
         if len(fields) < 6 or len(source) < 2:
             continue
-        point = _unescape(fields[4])
+        point = unescape(fields[4])
         found[point] = {
             "point": point,
-            "source": _unescape(source[1]),
+            "source": unescape(source[1]),
             "fstype": source[0],
             "options": fields[5].split(","),
+            "fs_options": source[-1].split(","),
             "number": fields[2],
-            "subtree": _unescape(fields[3]),
+            "subtree": unescape(fields[3]),
         }
     return found
-
-
-def _unescape(text: str) -> str:
-    return _OCTAL.sub(lambda match: chr(int(match.group(1), 8)), text)
 
 
 def _number(device: int) -> str:
@@ -224,13 +221,6 @@ def _content(path: str) -> list[str]:
     return names[:5]
 
 
-def fstab(path: str, text: str) -> list[str] | None:
-    """Return the source, type and options of a mount point from the text of /etc/fstab."""
-    lines = (line.split() for line in text.splitlines() if not line.lstrip().startswith("#"))
-    found = [words for words in lines if len(words) > 3 and _unescape(words[1]) == path]
-    return [_unescape(found[-1][0]), *found[-1][2:4]] if found else None
-
-
 def drive(spec: Mapping[str, Any], mounted: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Return the mount, device, size and content of one MinIO drive, for the preflight checks."""
     path = str(spec["path"]).rstrip("/") or "/"
@@ -255,15 +245,17 @@ def drive(spec: Mapping[str, Any], mounted: Mapping[str, Mapping[str, Any]]) -> 
         except OSError as error:
             format_error = format_error or f"{path}: {error.strerror}"
     device = _device(spec, mounted)
-    if mount and device["named_by"] and device["number"] != mount["number"]:
-        mount = {**mount, "uuid": probe(mount["source"])["uuid"]}
+    source, tags = device["path"], device
+    if mount and device["number"] != mount["number"]:
+        source, tags = mount["source"], probe(mount["source"])
+        mount = {**mount, "uuid": tags["uuid"]} if device["named_by"] else mount
     return {
         "path": path,
         "exists": exists,
         "symlink": os.path.islink(path),
         "mounted": mount is not None,
         "mount": dict(mount) if mount else None,
-        "fstab": fstab(path, read_text("/etc/fstab")),
+        "boot": boot.state(path, mount, source, tags),
         "held_by": held,
         "number": number,
         "disk": disk_of(number),

@@ -8,6 +8,7 @@ Read-only, standard library only.
 
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import glob
 import grp
@@ -27,7 +28,7 @@ import sys
 import threading
 import time
 import urllib.request
-from collections.abc import Collection, Container, Sequence
+from collections.abc import Collection, Container, Iterable, Sequence
 from typing import Any, Callable
 
 from .._common.envfile import parse_systemd
@@ -398,6 +399,17 @@ def resolve(names: Sequence[str], timeout: float) -> list[dict[str, Any]]:
         answers.get(name, {"name": name, "addresses": [], "error": silent})
         for name in dict.fromkeys(names)
     ]
+
+
+def sources(targets: Iterable[str]) -> dict[str, str]:
+    """Return the address from which this host connects to each IP address. Sends no packet."""
+    found = {}
+    for target in targets:
+        family = socket.AF_INET6 if ":" in target else socket.AF_INET
+        with contextlib.suppress(OSError), socket.socket(family, socket.SOCK_DGRAM) as probe:
+            probe.connect((target, 9))
+            found[target] = probe.getsockname()[0]
+    return found
 
 
 def lost_at_boot(

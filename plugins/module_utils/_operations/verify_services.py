@@ -46,6 +46,32 @@ def check_services(probes: Results) -> list[dict[str, Any]]:
     return [check("services", [f"{first(faults)}; run site.yml"] if faults else [], detail)]
 
 
+def check_boot(probes: Results) -> list[dict[str, Any]]:
+    """Check that each mounted drive would be mounted again at the next boot."""
+    states = {
+        host: seen["boot_faults"] for host, seen in probes.items() if "boot_faults" in (seen or {})
+    }
+    problems = [
+        f"{host}:{path} would not be mounted: {fault}"
+        for host, faults in states.items()
+        for path, fault in faults.items()
+    ]
+    detail = f"the drives of {first(list(states))} would be mounted"
+    return [check("next boot", problems, detail)] if states else []
+
+
+def check_failover(probes: Results) -> list[dict[str, Any]]:
+    """Check that each load balancer could take the VIP."""
+    states = {
+        host: seen["vip_fault"] for host, seen in probes.items() if "vip_fault" in (seen or {})
+    }
+    problems = [f"{host} could not take the VIP: {why}" for host, why in states.items() if why]
+    if problems:
+        problems.append("see docs/alerts.md#miniovipnotready")
+    detail = f"{first(list(states))} can hold the VIP"
+    return [check("VIP failover", problems, detail)] if states else []
+
+
 def check_public_names(probes: Results, certificate_days: int) -> list[dict[str, Any]]:
     """Check that each load balancer serves a valid public certificate for each public name."""
     states = {host: seen["acme"] for host, seen in probes.items() if seen and "acme" in seen}

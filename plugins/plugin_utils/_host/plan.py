@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from .._network.addresses import names_to_resolve
+from .._network.addresses import is_ip, names_to_resolve, peer_address
 
 Data = Mapping[str, Any]
 
@@ -124,16 +124,20 @@ def firewall(
 
 
 def facts_query(
-    hosts: Iterable[str], hostvars: Mapping[str, Data], preflight: Data, nodes: Iterable[str] = ()
+    hosts: Sequence[str], hostvars: Mapping[str, Data], preflight: Data, nodes: Iterable[str] = ()
 ) -> dict[str, Any]:
     """Build the options of the module host_facts for the role minio_host.
 
-    Returns `peers`, the host names to resolve, and `known`, the facts to reuse.
+    Returns `peers`, the host names to resolve, `targets`, the other hosts' IP addresses that need
+    no DNS, and `known`, the facts to reuse.
     The facts from `preflight` are reused if they cover every host name that must be resolved.
     """
-    peers = names_to_resolve(hosts, hostvars, nodes)
+    variables = {host: hostvars[host] for host in hosts}
+    peers = names_to_resolve(hosts, variables, nodes)
+    targets = list(filter(is_ip, (peer_address(its, outside=True) for its in variables.values())))
     resolved = {peer["name"] for peer in preflight.get("peers", [])}
-    return {"peers": peers, "known": preflight if resolved.issuperset(peers) else {}}
+    known = preflight if resolved.issuperset(peers) else {}
+    return {"peers": peers, "targets": targets, "known": known}
 
 
 def due_tasks(current: Data, desired: Data) -> list[str]:

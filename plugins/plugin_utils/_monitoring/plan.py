@@ -123,9 +123,9 @@ def collector(inputs: Data) -> dict[str, Any]:
     runs = {"minio": server, "balancer": balancer, "prometheus": inputs["is_monitor"]}
     public = {"public": inputs["acme_file"]} if balancer and inputs.get("acme_file") else {}
     local = {name: local_address(inputs.get("listen", {}).get(name)) for name in runs}
-    vip = {"vip": f"{inputs['vip']}:{ports['balancer']}"} if balancer and inputs.get("vip") else {}
+    vip = inputs.get("vip") if balancer else ""
     return {
-        **vip,
+        **({"vip": f"{vip}:{ports['balancer']}", "vrrp": True} if vip else {}),
         **({"timed": inputs["timed"]} if server and inputs.get("timed") else {}),
         "served": {name: f"{local[name]}:{ports[name]}" for name in runs if runs[name] and tls},
         "files": {"ca": inputs["ca_file"], **public} if tls else {},

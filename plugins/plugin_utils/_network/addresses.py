@@ -97,7 +97,12 @@ def host_addresses(
         if own and sources:
             targets = [one for other in variables if other != host for one in reached[other]]
             own = kept[host] + own
-            own = _with_sources(own, [vip] * bool(vip) + targets, links[host], facts[host])
+            seen = variables[host].get("__minio_preflight_host") or variables[host].get(
+                "__minio_host_state", {}
+            )
+            routes = seen.get("facts", {}).get("sources", {})
+            real = [link for link in links[host] if not vip or not same_ip(link.ip, [vip])]
+            own = _with_sources(own, [vip] * bool(vip) + targets, real, facts[host], routes)
         inside = [peer_address(variables[host])] if own and _in_vpn(variables[host]) else []
         result[host] = list(dict.fromkeys(own + inside))
     return result
@@ -136,19 +141,28 @@ def _ranked(answers: Iterable[str]) -> list[str]:
 
 
 def _with_sources(
-    own: list[str], targets: Iterable[str], links: list[interfaces.Link], facts: Mapping[str, Any]
+    own: list[str],
+    targets: Iterable[str],
+    links: list[interfaces.Link],
+    facts: Mapping[str, Any],
+    routes: Mapping[str, str],
 ) -> list[str]:
-    """Add the addresses from which a host connects to the targets."""
+    """Add the addresses from which a host connects to the targets.
+
+    `routes`: the source that the host's kernel chooses today, by target. Within the target's subnet
+    it may choose another one after a boot, so all of the host's addresses there count.
+    """
     found = list(own)
     is_direct = same_ip(own[0], [link.ip for link in links])
     routed = [one["address"] for one in interfaces.defaults(facts)]
     for target in targets:
         possible = [link.ip for link in interfaces.towards(links, target)]
         # Behind NAT, a host on the internet never sees the address of the default route.
-        if not possible and links and (is_direct or not ipaddress.ip_address(target).is_global):
-            possible = [one for one in routed if (":" in one) == (":" in target)]
-        if not any(same_ip(one, found) for one in possible):
-            found += possible[:1]
+        if possible or is_direct or not ipaddress.ip_address(target).is_global:
+            chosen = [link.ip for link in links if link.ip == routes.get(target)]
+            default = [one for one in routed if links and (":" in one) == (":" in target)]
+            possible = [*chosen, *possible] or default
+        found += [one for one in dict.fromkeys(possible) if not same_ip(one, found)]
     return found
 
 

@@ -13,7 +13,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._topology.drive_plan import may_change
+from .._topology import fstab
 from . import growth
 from . import pools as pool_list
 from .model import Check, Cluster, Facts, Findings, Place
@@ -109,6 +109,8 @@ def check_drives(cluster: Cluster, found: Findings) -> None:
                 )
             check = _check_mounted if drive["mounted"] else _check_unmounted
             check(name, drive, wanted.get(drive["path"], {}), found.problems, found.warnings)
+            if problem := fstab.problem(drive, bool(drive["device"]["named_by"])):
+                found.problems.append(f"{name}: {problem}")
             if drive["format_error"]:
                 found.problems.append(
                     f"{name}: {drive['format_error']}; repair or replace the drive "
@@ -142,7 +144,7 @@ def _check_mounted(
             f"{name} has other mounts below it ({join(drive['submounts'])}), which MinIO rejects; "
             "unmount them"
         )
-    if mount.get("uuid") and may_change(str(spec.get("device"))):
+    if mount.get("uuid") and fstab.may_change(str(spec.get("device"))):
         warnings.append(
             f"drive {name} stays mounted from {mount['source']}, although minio_server_drives "
             f"names {spec['device']}. Such device names can change at each boot; identify the "
@@ -217,8 +219,9 @@ def _check_unmounted(
         )
     elif device["signature"] is None:
         problems.append(
-            f"{name}: the signature of {device['path']} could not be read; run as root and install "
-            "blkid (util-linux)"
+            f"{name}: the signature of {device['path']} could not be read. If the drive is dead, "
+            "see docs/emergencies.md#a-drive-is-dead; else run as root and install blkid "
+            "(util-linux)"
         )
     else:
         _check_signature(name, device, spec.get("format", False), problems, warnings)
@@ -249,6 +252,11 @@ def _check_signature(
             f"{name}: {path} contains {signature}, which MinIO cannot use, and will not be "
             f"formatted; choose another device, or erase it with wipefs -a {path} if its data is "
             "not needed"
+        )
+    elif signature and signature != "xfs" and may_format:
+        problems.append(
+            f"{name}: {path} contains {signature}, so it will not be formatted; remove `format` to "
+            f"use it as it is, or erase it with wipefs -a {path} if its data is not needed"
         )
     elif signature and signature != "xfs":
         warnings.append(f"{name}: {path} keeps its {signature} file system; MinIO is tested on XFS")

@@ -11,9 +11,9 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from . import fstab
+
 Facts = Mapping[str, Any]
-# Mount options of a data drive. Without nofail, a failed drive prevents the host from booting.
-OPTIONS = "defaults,noatime,nofail"
 
 
 def mount_unit(path: str) -> str:
@@ -28,17 +28,13 @@ def mount_unit(path: str) -> str:
     return (escaped.replace("/", "-") or "-") + ".mount"
 
 
-def may_change(device: str) -> bool:
-    """Whether this is a kernel device name, such as /dev/sdb, that can change at each boot."""
-    return bool(re.fullmatch(r"/dev/(sd|hd|vd|xvd|nvme|mmcblk|dm-|md|pmem)[^/]*", device))
-
-
 def plan_drives(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, Any]:
     """Decide for each entry of minio_server_drives whether it must be formatted or mounted.
 
     `found`: the drives' facts from the module host_facts.
     Returns `problems`, each with its fix, and `drives`, each with:
-    - `path`, `device`, `src` and `options` for fstab; `src` is empty until the device is formatted
+    - `path`, `device`, and `src` and `uuid`, which are empty until the device is formatted
+    - `line`: its line in fstab, or empty if something else mounts it
     - `mounted`: it is mounted now
     - `mount`: the role manages the mount
     - `due`: it must be mounted, or its fstab line must be written
@@ -50,11 +46,15 @@ def plan_drives(drives: Sequence[Facts], found: Sequence[Facts]) -> dict[str, An
     for given in drives:
         drive = {**given, "format": boolean(given.get("format"), strict=False)}
         path = drive["path"].rstrip("/")
-        entry, problem = _plan_drive(drive, facts[path])
-        line = [entry["src"], "xfs", OPTIONS]
-        entry["options"] = OPTIONS
-        entry["due"] = entry["mount"] and (not entry["mounted"] or facts[path].get("fstab") != line)
-        result.append({"path": path, **entry})
+        seen = facts[path]
+        entry, problem = _plan_drive(drive, seen)
+        problem = problem or fstab.problem(seen, entry["mount"])
+        source = "UUID=unknown-before-it-is-made" if entry["make"] else entry["src"]
+        line = {} if problem else fstab.plan(seen, source)
+        due = not entry["mounted"] or not fstab.is_written(line, seen)
+        result.append(
+            {"path": path, **entry, "uuid": seen["boot"]["uuid"], "line": line, "due": due}
+        )
         if problem:
             problems.append(f"drive {path}: {problem}")
     return {"drives": result, "problems": problems}
@@ -85,7 +85,7 @@ def _plan_drive(drive: Facts, found: Facts) -> tuple[dict[str, Any], str]:
     if named != ["device"]:
         entry["src"] = f"{named[0].upper()}={drive[named[0]]}"
         return entry, ""
-    if (found.get("mount") or {}).get("uuid") and may_change(drive["device"]):
+    if (found.get("mount") or {}).get("uuid") and fstab.may_change(drive["device"]):
         entry["src"] = f"UUID={found['mount']['uuid']}"
         return entry, ""
     return entry, _plan_device(drive, found, entry)
@@ -103,7 +103,8 @@ def _plan_device(drive: Facts, found: Facts, entry: dict[str, Any]) -> str:
             f"the drive uses {path}, which "
             f"{'cannot be read' if device['exists'] else 'does not exist'}"
         )
-    if signature and signature != "xfs":
+    is_unexpected = signature != "xfs" and drive["format"] and not found["mounted"]
+    if signature and (is_unexpected or not device["fstype"]):
         return (
             f"the drive uses {path}, which holds {signature} instead of XFS and is never "
             f"overwritten. If its data is not needed, clear it with wipefs --all {path}"

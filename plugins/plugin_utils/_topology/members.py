@@ -24,7 +24,7 @@ GROUPS = ("minio_server", "minio_lb", "minio_monitoring")
 PARTS = {
     "load_balancer": (
         "nginx and the VIP",
-        "minio-lb-address minio-lb-clients minio-lb.socket nginx",
+        "minio-lb-address minio-lb-clients minio-lb-watch minio-lb.socket nginx",
     ),
     "watchdog": ("the watchdog", "minio-watchdog"),
     "monitoring": ("the monitoring stack", "prometheus prometheus-alertmanager grafana-server"),

@@ -27,7 +27,7 @@ def plan_replacement(
     - `action`: "watch" if the new drive is mounted already, "mount" if nothing is mounted at the
       path, "swap" if a different drive is mounted there
     - `unmount`: whether the old drive must be unmounted first
-    - `inspect`: the device whose content must be checked before it is used
+    - `inspect`: the device whose content must be checked before it is used, and its `fstype`
     """
     name, path, device = f"{host}:{drive['path']}", drive["path"], drive["device"]
     state = states(info).get(name, "offline")
@@ -75,7 +75,7 @@ def plan_replacement(
             if item["online_without"] < item["write_quorum"] and drive["format_json"]
         ]
     if device["signature"]:
-        result["inspect"] = device["path"]
+        result.update(inspect=device["path"], fstype=device["signature"])
     what = (
         f"keeps the file system of {device['path']}"
         if device["signature"]

@@ -21,6 +21,14 @@ __minio_hosts: "{{ (__minio_servers + __minio_balancers + __minio_monitors) | un
 # minio_server_pools, with the hosts in the order of the first installation, even if the inventory was reordered since. Preflight
 # reads that order from the hosts.
 __minio_pools: "{{ minio_server_pools | oracle1.minio.ordered_pools(__minio_run.order | default([])) }}"
+# Whether no earlier play has queried and locked the hosts of this one. The first host answers for all, so that they run the same tasks.
+__minio_is_alone: >-
+  {% set run = hostvars[ansible_play_hosts[0]].__minio_run | default({'hosts': []}) -%}
+  {{ __minio_prepares and (ansible_play_hosts is not subset(run.hosts) or run.needs in ['', 'api']) }}
+# Whether no earlier play has resolved the hosts' names.
+__minio_lacks_addresses: >-
+  {% set first = hostvars[ansible_play_hosts[0]] -%}
+  {{ __minio_prepares and first.__minio_preflight_host.facts is not defined and first.__minio_host_state.facts is not defined }}
 __minio_down: "{{ __minio_run.down | default([]) }}"
 # Whether changes to MinIO's configuration are postponed on all nodes because a node is down. minio_server_allow_down overrides this.
 __minio_is_frozen: "{{ __minio_run.frozen | default(false) and not minio_server_allow_down | default(false) | bool }}"
@@ -112,8 +120,8 @@ __minio_open_ports: >-
   + ([__minio_gossip_port] if __minio_gossips else [])
   + ([minio_prometheus_port, minio_prometheus_alertmanager_port, minio_grafana_port] if __minio_is_monitor else [])) | map('int') | list }}
 
-# The names that this host resolves. Each task that registers __minio_host_state must ask for them.
-__minio_peer_names: "{{ (__minio_hosts | oracle1.minio.host_facts_query(hostvars, {}, __minio_servers if __minio_is_server else [])).peers }}"
+# The names that this host resolves, and the addresses that it connects to. Each task that registers __minio_host_state must ask for them.
+__minio_peer_query: "{{ __minio_hosts | oracle1.minio.host_facts_query(hostvars, {}, __minio_servers if __minio_is_server else []) }}"
 # The IP addresses of each host (plugins/plugin_utils/_network/addresses.py), from the facts and the DNS results of all hosts.
 __minio_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, **__minio_address_inputs) }}"
 __minio_address_inputs:

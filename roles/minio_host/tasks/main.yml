@@ -1,4 +1,11 @@
 ---
+- name: Run preflight if the role runs on its own
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_preflight
+    tasks_from: alone
+  when: __minio_is_alone
+  tags: [always]
+
 - name: Gather facts
   ansible.builtin.setup:
     gather_subset: ["!all", min, network]
@@ -8,6 +15,7 @@
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
     peers: "{{ __minio_host_query.peers }}"
+    targets: "{{ __minio_host_query.targets }}"
     known: "{{ __minio_host_query.known }}"
   register: __minio_host_state
 

@@ -59,7 +59,7 @@
     - not ansible_check_mode
   listen: [minio_lb reload, minio_tls certificate]
 
-- name: Reload keepalived and restart its helper if their files changed
+- name: Reload keepalived and restart its helpers if their files changed
   ansible.builtin.systemd_service:
     name: "{{ item.unit }}"
     state: "{{ item.state }}"
@@ -73,10 +73,10 @@
     - __minio_lb_address_reloaded is failed
     - not ansible_check_mode
 
-- name: Check that keepalived and its helper keep running
+- name: Check that keepalived and its helpers keep running
   oracle1.minio.host:
     units: "{{ __minio_lb_address_units }}"
   listen: minio_lb reload
   when:
-    - __minio_lb_stale | map(attribute='unit') | intersect([__minio_lb_address_unit, __minio_lb_clients_unit]) | length > 0
+    - __minio_lb_stale | map(attribute='unit') | intersect(__minio_lb_address_units | map(attribute='name')) | length > 0
     - not ansible_check_mode

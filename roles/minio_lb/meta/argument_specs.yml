@@ -9,7 +9,7 @@ argument_specs:
         that nginx has an outdated configuration and reloads it.
       - systemd holds the listening ports (C(minio-lb.socket)), so clients wait during an nginx restart instead of being refused. The ports close
         briefly only when the ports or listen addresses change.
-      - Needs gathered facts (C(min) and C(network)).
+      - On its own, the role first runs C(minio_preflight) and locks the cluster.
     options:
       minio_lb_listen_addresses:
         description:

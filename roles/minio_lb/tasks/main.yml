@@ -1,4 +1,11 @@
 ---
+- name: Run preflight if the role runs on its own
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_preflight
+    tasks_from: alone
+  when: __minio_is_alone or __minio_lacks_addresses
+  tags: [always]
+
 - name: Check the settings
   ansible.builtin.import_tasks: check.yml
 

@@ -51,6 +51,8 @@
       - {path: "{{ __minio_lb_stop_program }}", state: absent}
       - {path: "{{ __minio_lb_needrestart_file }}", state: absent}
       - {path: "{{ __minio_lb_clients_program }}", state: absent}
+      - {path: "{{ __minio_lb_watch_dir }}", state: absent}
+      - {path: "/etc/systemd/system/{{ __minio_lb_watch_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_address_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_clients_unit }}", state: absent}
       - {path: "/etc/systemd/system/{{ __minio_lb_socket_unit }}", state: absent}

@@ -125,6 +125,11 @@ __minio_lb_leave_program: /usr/local/lib/minio_lb_leave.py
 # After a VIP failover, this service resets the client connections of the failed load balancer.
 __minio_lb_clients_unit: minio-lb-clients.service
 __minio_lb_clients_program: /usr/local/lib/minio_lb_clients.py
+# This service restarts keepalived when one of its interfaces returns.
+__minio_lb_watch_unit: minio-lb-watch.service
+__minio_lb_watch_dir: /usr/local/lib/minio-lb-watch
+__minio_lb_watch_program: "{{ __minio_lb_watch_dir }}/minio_lb_watch.py"
+__minio_lb_vrrp_library: "{{ __minio_lb_watch_dir }}/vrrp.py"
 __minio_lb_address_packages: [keepalived, nftables]
 __minio_lb_vrrp: "{{ inventory_hostname | oracle1.minio.lb_vrrp(__minio_balancers, hostvars, __minio_addresses, minio_lb_address, minio_lb_interface) }}"
 
@@ -178,6 +183,13 @@ __minio_lb_address_files:
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_leave.py', rstrip=false) }}"
   - path: "{{ __minio_lb_clients_program }}"
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_clients.py', rstrip=false) }}"
+  - {path: "{{ __minio_lb_watch_dir }}", state: directory}
+  - path: "{{ __minio_lb_vrrp_library }}"
+    content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_node/vrrp.py', rstrip=false) }}"
+  - path: "{{ __minio_lb_watch_program }}"
+    content: "{{ lookup('ansible.builtin.file', 'minio_lb_watch.py', rstrip=false) }}"
+  - path: /etc/systemd/system/{{ __minio_lb_watch_unit }}
+    content: "{{ lookup('ansible.builtin.template', 'watch.service.j2') }}"
   - path: /etc/systemd/system/{{ __minio_lb_address_unit }}
     content: "{{ lookup('ansible.builtin.template', 'address.service.j2') }}"
   - path: /etc/systemd/system/{{ __minio_lb_clients_unit }}
@@ -196,7 +208,11 @@ __minio_lb_address_units:
   - name: "{{ __minio_lb_clients_unit }}"
     reads:
       - files: ["{{ __minio_lb_clients_program }}", "/etc/systemd/system/{{ __minio_lb_clients_unit }}"]
+  - name: "{{ __minio_lb_watch_unit }}"
+    reads:
+      - files: ["{{ __minio_lb_watch_program }}", "{{ __minio_lb_vrrp_library }}", "/etc/systemd/system/{{ __minio_lb_watch_unit }}"]
 __minio_lb_address_stopped:
+  - {name: "{{ __minio_lb_watch_unit }}", state: stopped}
   - {name: "{{ __minio_lb_address_unit }}", state: stopped}
   - {name: "{{ __minio_lb_clients_unit }}", state: stopped}
 

@@ -414,6 +414,10 @@ argument_specs:
     description: For the roles and playbooks of this collection.
     options: *pool_change
 
+  move/check_live:
+    short_description: Internal. Check the URL and the account of the old cluster before a live migration
+    description: For the roles and playbooks of this collection.
+    options: {}
   drives/check_names:
     short_description: Internal. Check that the node or drive to replace is in the inventory
     description: For the roles and playbooks of this collection.

@@ -14,6 +14,24 @@
   vars:
     __minio_topology_unable: "{{ __minio_topology_margins | selectattr('may_be_rebuilt', 'false') }}"
 
+# Without its peers' packets, the old host's keepalived would claim the VIP.
+- name: replace_node | Check that the old host is off, if the new one has another address
+  ansible.builtin.wait_for:
+    host: "{{ __minio_topology_old_address }}"
+    port: "{{ minio_server_api_port }}"
+    state: stopped
+    connect_timeout: 3
+    timeout: 3
+    msg: >-
+      Nothing was changed. {{ minio_topology_host }} has a new address, but a server still responds at its old one, {{ __minio_topology_old_address }}.
+      Switch the old host off, and run replace_node.yml again.
+  vars:
+    __minio_topology_old_member: "{{ __minio_member.member.record.members[minio_topology_host] | default({}) }}"
+    __minio_topology_old_address: "{{ __minio_topology_old_member.ips[0] | default(__minio_topology_old_member.address) | default('') }}"
+  when:
+    - inventory_hostname == __minio_nodes | reject('eq', minio_topology_host) | first | default('')
+    - __minio_topology_old_address not in [''] + __minio_addresses[minio_topology_host]
+
 - name: replace_node | Compare the other nodes' configuration with the inventory
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
@@ -37,5 +55,5 @@
 - name: replace_node | Show the plan and the remaining fault tolerance
   ansible.builtin.debug:
     msg: >-
-      {{ [minio_topology_host ~ ' will be reinstalled; the other nodes are not changed'] + __minio_topology_margins | map(attribute='text') | list }}
+      {{ [minio_topology_host ~ ' will be reinstalled; the other nodes keep running'] + __minio_topology_margins | map(attribute='text') | list }}
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

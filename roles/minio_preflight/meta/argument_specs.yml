@@ -76,6 +76,10 @@ argument_specs:
       __minio_tls_phase:
         description: The current phase of a CA rotation, set by rotate_ca.yml.
         type: str
+  alone:
+    short_description: Internal. Run the checks and lock the cluster for a role that runs on its own
+    description: For the roles and playbooks of this collection.
+    options: {}
   inventory:
     short_description: Internal. Check the ansible-core version, and that the inventory has MinIO nodes
     description: For the roles and playbooks of this collection.

@@ -8,7 +8,8 @@
   oracle1.minio.host_facts:
     drives: "{{ minio_server_drives if __minio_is_server else [] }}"
     ports: "{{ __minio_preflight_needed_ports }}"
-    peers: "{{ __minio_peer_names }}"
+    peers: "{{ __minio_peer_query.peers }}"
+    targets: "{{ __minio_peer_query.targets }}"
     unwritten: "{{ __minio_nodes if __minio_is_server and not __minio_names_are_written else [] }}"
     certs_dir: "{{ minio_tls_dir }}"
     # Check that the controller's address is allowed to use the admin API, but only on hosts whose API the controller calls directly.

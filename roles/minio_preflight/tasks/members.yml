@@ -44,6 +44,6 @@
         # `locked` saves the result of the lock task. Later plays cannot rely on __minio_locked,
         # because Ansible overwrites a registered variable even when it skips the task.
         __minio_run: >-
-          {{ __minio_preflight_members | combine({'needs': __minio_needs | default(''),
+          {{ __minio_preflight_members | combine({'needs': __minio_needs | default(''), 'hosts': ansible_play_hosts_all,
           'locked': __minio_locked.results | default([]) | selectattr('held', 'defined') | selectattr('held') | length > 0}) }}
       run_once: true # noqa: run-once[task] one cluster for all hosts

@@ -7,8 +7,8 @@
 
 CONFIG is JSON: {"served": {endpoint: "host:port"}, "files": {endpoint: path}, "upstreams": {node: url}, "health": url or "",
 "nginx": url of its stub_status or "", "minio": url of this host's server or "", "ca_file": path or "", "server_name": str, "unit": "minio.service" or "",
-"healer": path of minio-healer's status or ""}. A load balancer with a virtual IP (VIP) also has "vip": "address:port".
-A node also has "timed", the arguments of response_times.measure. That file is installed beside this one. Standard library only.
+"healer": path of minio-healer's status or ""}. A load balancer with a virtual IP (VIP) also has "vip": "address:port", and "vrrp": true.
+A node also has "timed", the arguments of response_times.measure. That file and vrrp.py are installed beside this one. Standard library only.
 """
 
 from __future__ import annotations
@@ -46,6 +46,7 @@ HELP = {
     "oracle1_minio_balancer_serving": "Whether the load balancer's health check reports that the cluster accepts writes.",
     "oracle1_minio_balancer_vip_held": "Whether this load balancer holds the virtual IP.",
     "oracle1_minio_balancer_vip_reachable": "Whether this load balancer holds the virtual IP, or gets a response from it.",
+    "oracle1_minio_balancer_vip_ready": "Whether this load balancer's keepalived runs, with its interfaces and its VRRP socket.",
     "oracle1_minio_environment_info": "Checksum of the MINIO_* variables of the running server, excluding secrets.",
     "oracle1_minio_requests_limit": "The server's limit of concurrent S3 requests. Further requests get status 429.",
     "oracle1_minio_requests_free": "Number of further concurrent S3 requests that the server would accept.",
@@ -241,6 +242,12 @@ def virtual_ip(address: str) -> list[tuple[str, dict, float]]:
     ]
 
 
+def failover() -> list[tuple[str, dict, float]]:
+    import vrrp
+
+    return [("oracle1_minio_balancer_vip_ready", {}, int(not vrrp.fault()))]
+
+
 def main_pid(unit: str) -> str:
     return subprocess.run(
         ["/usr/bin/systemctl", "show", unit, "-p", "MainPID", "--value"],
@@ -293,6 +300,8 @@ def samples(config: dict) -> list[tuple[str, dict, float]]:
         )
     if config.get("vip"):
         found += virtual_ip(config["vip"])
+    if config.get("vrrp"):
+        found += failover()
     if config["nginx"]:
         found += nginx_counters(config["nginx"])
     if config["minio"]:

@@ -8,7 +8,7 @@ argument_specs:
       - Uses the distribution's packages, or the upstream archives if there are none, with hardened systemd units. promtool and amtool validate each
         configuration before it is installed. Configuration changes cause a reload, not a restart.
       - Scrapes MinIO over verified TLS, with the token of a user that may only read metrics.
-      - Needs gathered facts (C(min)) of the host.
+      - On its own, the role first runs C(minio_preflight) and locks the cluster.
     options:
       minio_prometheus_listen_address:
         description: >-

@@ -226,6 +226,8 @@ __minio_prometheus_host_files:
     state: directory
   - path: "{{ __minio_prometheus_lib }}/response_times.py"
     content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_node/response_times.py', rstrip=false) }}"
+  - path: "{{ __minio_prometheus_lib }}/vrrp.py"
+    content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_node/vrrp.py', rstrip=false) }}"
   - path: "{{ __minio_prometheus_collector }}"
     content: "{{ lookup('ansible.builtin.file', 'collect.py', rstrip=false) }}"
     mode: "0755"

@@ -6,6 +6,7 @@
     unit: "{{ 'minio.service' if __minio_is_server else 'nginx.service' }}"
     peers: "{{ __minio_nodes if __minio_is_server and __minio_nodes | length > 1 else [] }}"
     timed: "{{ __minio_timed if __minio_is_server else omit }}"
+    drives: "{{ minio_server_drives | default([]) | map(attribute='path') | list if __minio_is_server else [] }}"
     vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
     services: "{{ __minio_report_services | dict2items | selectattr('value') | map(attribute='key') }}"
     acme: >-

@@ -17,6 +17,7 @@ __minio_report_services:
   minio-renew.timer: "{{ minio_tls_source == 'private_ca' and minio_tls_renew_years | default(5) | int > 0 }}"
   nginx.service: "{{ __minio_is_balancer }}"
   minio-lb-address.service: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
+  minio-lb-watch.service: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
   minio-lb-disk.timer: "{{ __minio_is_balancer }}"
   minio-lb-acme.timer: "{{ __minio_is_balancer and minio_lb_acme_names | length > 0 }}"
   prometheus-node-exporter.service: "{{ __minio_has_exporters }}"
@@ -26,6 +27,7 @@ __minio_report_warn_only: >-
   {% set hosts = ansible_play_hosts_all | map('extract', hostvars) -%}
   {{ [] if __minio_run is not defined or not __minio_changing_tags
   else ([] if hosts | selectattr('__minio_prometheus_kept', 'defined') else ['monitoring'])
+  + ([] if hosts | selectattr('__minio_lb_kept', 'defined') else ['VIP failover'])
   + ([] if hosts | selectattr('__minio_lb_public', 'defined') else ['public names'])
   + ([] if hosts | selectattr('__minio_backup_seen', 'defined') and 'all' in ansible_run_tags and not ansible_skip_tags else ['services']) }}
 # The first monitor, unless only another one has answered.

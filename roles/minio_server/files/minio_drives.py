@@ -6,6 +6,8 @@
     minio_drives.py before USER GROUP PATH...   before the server starts (run by the unit)
     minio_drives.py after  USER GROUP PATH...   when the server is ready (run by the unit)
     minio_drives.py now    USER GROUP PATH...   hand new drives to a running server (run by the role)
+    minio_drives.py dead   PATH...              unmount the drives that have failed (run before the unit)
+    minio_drives.py late   INDEX PATH...        mount the drive PATH[INDEX], which has just appeared (run by udev)
 
 MinIO may trust an empty drive at startup. Buckets then lose their versioning, policies and
 lifecycle rules, and the cluster's configuration is overwritten with defaults. So a drive without
@@ -19,6 +21,7 @@ from __future__ import annotations
 
 import collections
 import contextlib
+import errno
 import os
 import re
 import shutil
@@ -100,6 +103,23 @@ def fail_fast(number: str) -> None:
                 file.write("0")
 
 
+def is_dead(point: str) -> bool:
+    """Whether a mounted file system has shut down, as XFS does after an error of its device."""
+    try:
+        os.stat(point)
+    except OSError as error:
+        return error.errno == errno.EIO
+    return False
+
+
+def dead(*paths: str) -> None:
+    """Unmount the dead file systems that hold these paths. systemd cannot build the unit's sandbox around one."""
+    for point in sorted(read_mounts(), reverse=True):
+        if any(f"{path}/".startswith(f"{point}/") for path in paths) and is_dead(point):
+            print(f"drive {point} has failed, and is unmounted", flush=True)
+            subprocess.run(["umount", "--lazy", "--no-canonicalize", point], check=False)
+
+
 def before(path: str, number: str | None, user: str, group: str) -> str:
     """Before MinIO starts, give it the drive, unless the drive is unmounted or lacks the cluster's settings. Return a log message or "".
 
@@ -155,6 +175,28 @@ def after(path: str, number: str | None, user: str, group: str) -> str:
     return "was handed to the server, so MinIO can now use and heal this drive"
 
 
+def read_mounts() -> dict[str, str]:
+    """Read the mounts of PID 1. In the unit's sandbox, ReadWritePaths= makes every drive path look mounted."""
+    with open("/proc/1/mountinfo", encoding="utf-8") as file:
+        return mounts(file.read())
+
+
+def late(index: str, *paths: str) -> None:
+    """Mount a drive that the boot has stopped waiting for."""
+    path = paths[int(index)]
+    if path in read_mounts():
+        return
+    state = subprocess.run(
+        ["systemctl", "is-active", UNIT], capture_output=True, text=True, check=False
+    ).stdout.strip()
+    if state == "activating":
+        # A starting server must not see a drive that `before` has not checked. Its unit mounts the drive.
+        subprocess.run(["systemctl", "restart", "--no-block", UNIT], check=True)
+        return
+    subprocess.run(["systemctl", "start", path], check=True)
+    fail_fast(read_mounts()[path])
+
+
 def main(action: str, user: str, group: str, *paths: str) -> None:
     if (
         action == "now"
@@ -167,9 +209,7 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
             f"MinIO does not start during a migration: the drives have only a part of the old cluster's data. "
             f"Run playbooks/move.yml -e minio_move_switch=true to copy the rest and start MinIO. To discard that data, empty the drives and remove {MOVING}."
         )
-    # Read the mounts of PID 1. In the unit's sandbox, ReadWritePaths= makes every drive path look mounted.
-    with open("/proc/1/mountinfo", encoding="utf-8") as file:
-        mounted = mounts(file.read())
+    mounted = read_mounts()
     for path in paths:
         try:
             said = (before if action == "before" else after)(path, mounted.get(path), user, group)
@@ -188,4 +228,7 @@ def main(action: str, user: str, group: str, *paths: str) -> None:
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    if sys.argv[1] in ("dead", "late"):
+        (dead if sys.argv[1] == "dead" else late)(*sys.argv[2:])
+    else:
+        main(*sys.argv[1:])

@@ -8,8 +8,8 @@ argument_specs:
       - The role compares the running process with the configuration to decide whether a restart is needed, so the next run completes an interrupted
         one. It does a rolling restart, and stops a node only after that node confirms that the others keep write quorum.
       - It ends when every node is healthy and sees all nodes and drives. Otherwise it fails with the reason and the unit's last log lines.
-      - Run it on all nodes in one play with C(any_errors_fatal) and the linear strategy. It needs gathered facts (C(min), and C(network) for
-        O(minio_server_manage_hosts_file)).
+      - Run it on all nodes in one play with C(any_errors_fatal) and the linear strategy.
+      - On its own, the role first runs C(minio_preflight) and locks the cluster.
     options:
       minio_server_manage_hosts_file:
         description: >-
@@ -180,6 +180,10 @@ argument_specs:
     short_description: Internal. Install or remove the minio-healer service
     description: For the roles and playbooks of this collection.
 
+  names:
+    short_description: Internal. Update the nodes' addresses in /etc/hosts
+    description: For the roles and playbooks of this collection.
+    options: {}
   compare:
     short_description: Internal. Compare the running server with the inventory
     description: Registers the result of M(oracle1.minio.server_info) as C(__minio_server_state).

@@ -8,4 +8,4 @@
   ansible.builtin.include_tasks: mount_drives.yml
   when: >-
     __minio_server_drive_plan.problems | length > 0
-    or __minio_server_drive_plan.drives | selectattr('mounted') | rejectattr('make') | rejectattr('due') != __minio_server_drive_plan.drives
+    or __minio_server_drive_plan.drives | selectattr('due') | length > 0

@@ -16,14 +16,31 @@
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
 
+- name: mount_drives | Write the drives into fstab
+  ansible.posix.mount:
+    <<: &line
+      path: "{{ __minio_server_drive.line.point }}"
+      src: "{{ __minio_server_drive.line.source }}"
+      fstype: "{{ __minio_server_drive.line.type }}"
+      opts: "{{ __minio_server_drive.line.options }}"
+      dump: "{{ __minio_server_drive.line.dump }}"
+      passno: "{{ __minio_server_drive.line.passno }}"
+    state: present
+  loop: "{{ __minio_server_drive_plan.drives | selectattr('due') }}"
+  loop_control:
+    loop_var: __minio_server_drive
+    label: "{{ __minio_server_drive.path }}"
+
+# With the unit of the old line, systemd could unmount a new drive at once, because the old device is gone.
+- name: mount_drives | Let systemd read fstab
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+
 - name: mount_drives | Mount the drives
   ansible.posix.mount:
-    path: "{{ __minio_server_drive.path }}"
-    src: "{{ __minio_server_drive.src or 'UUID=unknown-before-it-is-made' }}"
-    fstype: xfs
-    opts: "{{ __minio_server_drive.options }}"
+    <<: *line
     state: mounted
-  loop: "{{ __minio_server_drive_plan.drives | selectattr('due') }}"
+  loop: "{{ __minio_server_drive_plan.drives | rejectattr('mounted') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"

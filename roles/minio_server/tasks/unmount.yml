@@ -18,5 +18,5 @@
 
 - name: unmount | Remove the fstab entry and the mount point
   ansible.posix.mount:
-    path: "{{ __minio_server_drive.path }}"
+    path: "{{ __minio_server_drive.line.point | default(__minio_server_drive.path) }}"
     state: absent

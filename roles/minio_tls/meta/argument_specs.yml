@@ -8,7 +8,7 @@ argument_specs:
       - Each host generates its own private key, which never leaves it. The controller sees only the signing request.
       - A run within the renewal window issues a new certificate. MinIO loads it within a minute without a restart, and the C(minio_lb) role reloads
         nginx.
-      - Run it on all hosts in one play. It needs gathered facts (C(min) and C(network)).
+      - Run it on all hosts in one play. On its own, the role first runs C(minio_preflight) and locks the cluster.
     options:
       minio_tls_validity_days:
         description: Days that a newly issued certificate is valid.

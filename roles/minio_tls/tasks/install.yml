@@ -19,7 +19,8 @@
 - name: install | Check the installed certificate
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
-    peers: "{{ __minio_peer_names }}"
+    peers: "{{ __minio_peer_query.peers }}"
+    targets: "{{ __minio_peer_query.targets }}"
   register: __minio_host_state
 
 - name: install | Let the host renew its certificate

@@ -11,7 +11,8 @@ argument_specs:
       - On load balancers, the watchdog keeps requests away from a returning server until it sees all data of its peers, as long as other servers are
         available.
       - Nothing is killed or fenced while a second server does not respond, or with fewer than three servers.
-      - The role needs gathered facts (C(min)), root, and the packages nftables and iproute2 on the hosts.
+      - The role needs root, and the packages nftables and iproute2 on the hosts.
+      - On its own, the role first runs C(minio_preflight) and locks the cluster.
     options:
       minio_watchdog_enabled:
         description: Whether to run the watchdog. V(false) uninstalls it.

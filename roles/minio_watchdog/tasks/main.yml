@@ -1,4 +1,11 @@
 ---
+- name: Run preflight if the role runs on its own
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_preflight
+    tasks_from: alone
+  when: __minio_is_alone or __minio_lacks_addresses
+  tags: [always]
+
 - name: Install and start the watchdog
   ansible.builtin.import_tasks: install.yml
   when: minio_watchdog_enabled | bool

@@ -16,7 +16,7 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.oracle1.minio.plugins.module_utils._node import response_times
+from ansible_collections.oracle1.minio.plugins.module_utils._node import response_times, vrrp
 from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import prometheus
 from docs import dashboards
 from roles.minio_prometheus.files import collect
@@ -30,8 +30,8 @@ from tests.support.webhook import Receiver
 from tests.unit.prometheus import rendered
 
 PUBLIC = {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}
-# The role installs this file beside the collector.
-sys.modules["response_times"] = response_times
+# The role installs these files beside the collector.
+sys.modules.update(response_times=response_times, vrrp=vrrp)
 
 
 def fetch_programs() -> None:

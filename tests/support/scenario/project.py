@@ -65,11 +65,12 @@ class Project:
         subprocess.run(command, cwd=self.folder, env=env, stdin=subprocess.DEVNULL, check=True)
 
     def run(self, playbook: str, *arguments: str) -> Run:
-        """Run the project's own site.yml, or a playbook of the collection. The output has short host names."""
+        """Run the project's own playbook, or else that of the collection. The output has short host names."""
+        own = f"{playbook}.yml"
         argv = [
             *("unshare", "--mount", "sh", "-c", 'mount --bind hosts /etc/hosts && exec "$@"', "-"),
             str(Path(sys.executable).with_name("ansible-playbook")),
-            "site.yml" if playbook == "site" else f"oracle1.minio.{playbook}",
+            own if (self.folder / own).exists() else f"oracle1.minio.{playbook}",
             *("-i", "inventory", "-e", f"@{ROOT / 'molecule' / SCENARIO / 'vars.yml'}"),
             *arguments,
         ]

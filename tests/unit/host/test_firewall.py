@@ -135,6 +135,58 @@ def test_allowed_peer_addresses_come_from_dns_or_ansible_facts_plus_the_vpn(
     assert found == {"minio1": expected + [peer_address(host)] * vpn}
 
 
+@pytest.mark.parametrize(
+    ("named", "peer", "has", "chosen", "expected"),
+    [
+        pytest.param(
+            "192.0.2.12",
+            "192.0.2.11",
+            ["192.0.2.112/24", "192.0.2.12/24"],
+            "",
+            ["192.0.2.112"],
+            id="the second address",
+        ),
+        pytest.param(
+            "fd00::12",
+            "fd00::11",
+            ["fd00::12/64", "fd00::a:b/64"],
+            "fd00::12",
+            ["fd00::a:b"],
+            id="beside SLAAC",
+        ),
+        pytest.param(
+            "192.0.2.12",
+            "10.1.0.11",
+            ["192.0.2.12/24", "10.2.0.12/24"],
+            "10.2.0.12",
+            ["10.2.0.12"],
+            id="a static route",
+        ),
+        pytest.param(
+            "192.0.2.12",
+            "192.0.2.11",
+            ["192.0.2.12/24", "192.0.2.10/24"],
+            "192.0.2.10",
+            [],
+            id="never the VIP",
+        ),
+    ],
+)
+def test_each_address_that_a_host_connects_from_is_allowed(named, peer, has, chosen, expected):
+    parts = [dict(zip(("address", "prefix"), one.split("/"))) for one in has]
+    hostvars = {
+        "minio1": {"inventory_hostname": "minio1", "minio_address": peer},
+        "minio2": {
+            "inventory_hostname": "minio2",
+            "minio_address": named,
+            "ansible_facts": {"eth0": {"device": "eth0", "ipv4_secondaries": parts}},
+            "__minio_host_state": {"facts": {"sources": {peer: chosen}}},
+        },
+    }
+    found = host_addresses(hostvars, hostvars, [], vip="192.0.2.10")
+    assert found["minio2"] == [named, *expected]
+
+
 def test_allowed_networks_are_merged_into_one_list_per_ip_version():
     networks = ["192.0.2.11", "192.0.2.0/24", "fd00::1", "198.51.100.7/24"]
     assert by_family(networks) == {

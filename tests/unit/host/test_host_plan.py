@@ -106,7 +106,11 @@ def test_facts_from_preflight_are_reused_if_they_have_a_dns_result_for_every_pee
     }
     facts = {"peers": [{"name": resolved}]}
     found = host_plan.facts_query(hostvars, hostvars, facts)
-    assert found == {"peers": ["minio2"], "known": facts if reused else {}}
+    assert found == {
+        "peers": ["minio2"],
+        "targets": ["192.0.2.11"],
+        "known": facts if reused else {},
+    }
 
 
 @pytest.mark.parametrize(

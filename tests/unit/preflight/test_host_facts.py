@@ -189,6 +189,7 @@ def test_ntp_synchronization_is_reported_as_true_false_or_unknown():
 def test_proc_mountinfo_is_parsed_into_a_dict_keyed_by_mount_point():
     found = drives.mounts(MOUNTINFO)
     assert found["/mnt/minio/drive1"] == {
+        "fs_options": ["rw", "attr2"],
         "point": "/mnt/minio/drive1",
         "source": "/dev/vdb",
         "fstype": "xfs",

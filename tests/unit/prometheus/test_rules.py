@@ -376,6 +376,11 @@ CASES: dict[str, Case] = {
         labels={"job": "node", "cluster": "one", "node": "lb1"},
         others=[{"node": "lb2"}],
     ),
+    "MinioVipNotReady": Case(
+        {vip("ready", "lb1"): (1, 0)},
+        steady={vip("ready", "lb2"): 1},
+        labels={"job": "node", "cluster": "one", "node": "lb1"},
+    ),
     "MinioTargetDown": Case(
         {"up" + c("node", node="lb1", instance="i"): (1, 0)},
         labels={"job": "node", "cluster": "one", "node": "lb1", "instance": "i"},

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import importlib.util
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._facts.drives import fstab
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import (
     mount_unit,
     new_drives,
@@ -22,7 +22,21 @@ PATH = "/mnt/d1"
 def seen(mounted: bool = False, **device: Any) -> dict[str, Any]:
     """Return the facts of one drive, as the module host_facts reports them. By default its device has no file system."""
     blank = {"exists": True, "signature": "", "uuid": "", "mounted_at": [PATH] if mounted else []}
-    return {"path": PATH, "mounted": mounted, "device": {**blank, **device}, "format_json": None}
+    mount = {"source": "/dev/sdb", "fstype": "xfs", "options": [], "fs_options": []}
+    return {
+        "path": PATH,
+        "mounted": mounted,
+        "mount": mount if mounted else None,
+        "device": {**blank, "fstype": device.get("signature"), **device},
+        "boot": {
+            "lines": [],
+            "names_drive": None,
+            "uuid": "1234",
+            "by_uuid": True,
+            "other_mounter": False,
+        },
+        "format_json": None,
+    }
 
 
 BLANK = seen()
@@ -64,7 +78,7 @@ ACCEPTED = [
         {"path": PATH, "device": "/dev/sdb", "format": True},
         {
             **seen(mounted=True, signature="xfs", uuid="5678", mounted_at=["/mnt/minio/drive2"]),
-            "mount": {"uuid": "1234"},
+            "mount": {**seen(mounted=True)["mount"], "uuid": "1234"},
         },
         {"src": "UUID=1234", "mounted": True, "mount": True, "make": False},
     ),
@@ -82,7 +96,7 @@ REFUSED = [
     ),
     (
         {"path": PATH, "device": "/dev/sdb", "format": True},
-        seen(signature="gpt"),
+        seen(signature="gpt", fstype=""),
         "holds gpt",
     ),
     ({"path": PATH, "device": "/dev/sdb", "format": True}, seen(signature=None), "cannot be read"),
@@ -270,24 +284,38 @@ def test_mountinfo_is_parsed_into_device_numbers_by_mount_point(program: Any) ->
 
 
 @pytest.mark.parametrize(
-    ("mounted", "line", "due"),
+    ("state", "mounted", "commands"),
     [
-        (True, ["LABEL=A", "xfs", "defaults,noatime,nofail"], False),
-        (True, ["LABEL=A", "xfs", "defaults"], True),
-        (True, None, True),
-        (False, ["LABEL=A", "xfs", "defaults,noatime,nofail"], True),
+        ("active", [], [["start", "/mnt/d2"]]),
+        ("activating", [], [["restart", "--no-block", "minio.service"]]),
+        ("activating", ["/mnt/d2"], []),
     ],
 )
-def test_drive_needs_no_change_if_it_is_mounted_and_fstab_matches(mounted, line, due):
-    found = {"path": "/mnt/a", "mounted": mounted, "mount": None, "fstab": line}
-    (entry,) = plan_drives([{"path": "/mnt/a", "label": "A"}], [found])["drives"]
-    assert (entry["mount"], entry["due"]) == (True, due)
+def test_starting_server_never_sees_a_late_drive_unchecked(
+    program, monkeypatch, state, mounted, commands
+):
+    ran = []
+
+    def run(argv, **_options):
+        ran.extend([argv[1:]] * (argv[1] != "is-active"))
+        return SimpleNamespace(stdout=state)
+
+    monkeypatch.setattr(program.subprocess, "run", run)
+    monkeypatch.setattr(
+        program, "read_mounts", lambda: dict.fromkeys(["/mnt/d2"] if ran else mounted, "0:0")
+    )
+    program.late("1", "/mnt/d1", "/mnt/d2")
+    assert ran == commands
 
 
-def test_fstab_parser_skips_comments_and_decodes_escapes():
-    text = "# LABEL=A /mnt/a xfs ro 0 0\nLABEL=A /mnt/my\\040drive xfs noatime,nofail 0 0\nshort\n"
-    assert fstab("/mnt/my drive", text) == ["LABEL=A", "xfs", "noatime,nofail"]
-    assert fstab("/mnt/a", text) is None
+def test_only_dead_file_systems_that_hold_a_drive_are_unmounted(program, monkeypatch):
+    commands = []
+    mounted = dict.fromkeys(["/", "/mnt/d", "/mnt/d1", "/mnt/d1/minio", "/mnt/d2", "/srv"], "8:1")
+    monkeypatch.setattr(program, "is_dead", lambda point: point != "/mnt/d2")
+    monkeypatch.setattr(program.subprocess, "run", lambda argv, check: commands.append(argv[-1]))
+    monkeypatch.setattr(program, "read_mounts", lambda: mounted)
+    program.dead("/mnt/d1/minio", "/mnt/d2")
+    assert commands == ["/mnt/d1/minio", "/mnt/d1"]
 
 
 def test_new_drives_get_the_buckets_of_the_hosts_other_drives(tmp_path, monkeypatch) -> None:

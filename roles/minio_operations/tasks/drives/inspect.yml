@@ -3,9 +3,9 @@
   ansible.posix.mount:
     path: "{{ __minio_topology_inspect_dir }}"
     src: "{{ __minio_topology_replacement.inspect }}"
-    fstype: xfs
-    # nouuid: the drive may be a clone of a mounted one. norecovery: replaying the XFS log would write to the drive.
-    opts: ro,norecovery,nouuid
+    fstype: "{{ __minio_topology_replacement.fstype }}"
+    # nouuid: the drive may be a clone of a mounted one. norecovery: replaying the log would write to the drive.
+    opts: "{{ {'xfs': 'ro,norecovery,nouuid', 'ext4': 'ro,norecovery'}[__minio_topology_replacement.fstype] | default('ro') }}"
     state: ephemeral
   changed_when: false
 

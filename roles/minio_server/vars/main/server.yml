@@ -47,6 +47,9 @@ __minio_server_fetched: "{{ minio_release_cache_dir }}/nodes/{{ __minio_server_c
 __minio_server_drive_plan: "{{ minio_server_drives | oracle1.minio.server_drives(__minio_server_seen.facts.drives) }}"
 __minio_server_paths: "{{ minio_server_drives | map(attribute='path') | map('regex_replace', '/+$', '') }}"
 __minio_server_drives_program: "{{ __minio_server_install_dir }}/minio_drives.py"
+__minio_server_drive_rules: /etc/udev/rules.d/99-minio-drives.rules
+__minio_server_drive_unit_file: /etc/systemd/system/minio-drive@.service
+__minio_server_dead_drives_file: /etc/systemd/system/minio-dead-drives.service
 __minio_server_empty_drives: >-
   {{ __minio_server_seen.facts.drives | oracle1.minio.server_empty_drives(minio_server_pools, inventory_hostname, hostvars) }}
 
@@ -222,12 +225,19 @@ __minio_server_removed:
   # Keep the installation directory if MinIO was on this host before the collection managed it.
   - {path: "{{ __minio_server_install_dir }}", state: "{{ 'directory' if __minio_server_seen.facts.programs.minio.before else 'absent' }}"}
   - {path: /var/lib/minio-queue, state: absent}
+  - {path: "{{ __minio_server_drive_rules }}", state: absent}
+  - {path: "{{ __minio_server_dead_drives_file }}", state: absent}
+  - {path: "{{ __minio_server_drive_unit_file }}", state: absent}
   - {path: "{{ __minio_server_change_log }}", state: absent}
   - {path: "{{ __minio_server_unit_file }}", state: absent}
 
 __minio_server_drive_files:
   - {path: "{{ __minio_server_install_dir }}", state: directory}
   - {path: "{{ __minio_server_drives_program }}", content: "{{ lookup('ansible.builtin.file', 'minio_drives.py', rstrip=false) }}"}
+  - {path: "{{ __minio_server_drive_unit_file }}", content: "{{ lookup('ansible.builtin.template', 'minio-drive.service.j2') }}"}
+  - {path: "{{ __minio_server_dead_drives_file }}", content: "{{ lookup('ansible.builtin.template', 'minio-dead-drives.service.j2') }}"}
+  - {path: "{{ __minio_server_drive_rules | dirname }}", state: directory}
+  - {path: "{{ __minio_server_drive_rules }}", content: "{{ lookup('ansible.builtin.template', 'drives.rules.j2') }}"}
   # Remove the marker file of stop.yml. It is left over if the server was started by hand instead of by start.yml.
   - {path: "{{ __minio_server_install_dir }}/stopped", state: absent}
   - >-

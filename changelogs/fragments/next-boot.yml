@@ -1,0 +1,25 @@
+---
+breaking_changes:
+  - >-
+    move_live.yml - both directions of the replication use TLS, because they carry objects and the secret keys of users. The old cluster needs
+    an ``https`` URL, and must trust the new CA. Add ``-e minio_move_plain_text=true`` to replicate as before.
+  - >-
+    minio_host, minio_tls, minio_server, minio_lb, minio_prometheus, minio_watchdog - on its own, a role first runs preflight and locks the cluster.
+    With DNS names, it could break the monitoring and end green. Correct what ``preflight.yml`` reports.
+  - >-
+    minio_server - a drive that has only a ``path`` gets ``nofail`` and a device timeout in ``/etc/fstab``, or a line if nothing would mount it
+    at boot. If another tool manages that file, add the two options there.
+minor_changes:
+  - verify.yml - the check ``next boot`` fails if a drive would not be mounted, and ``VIP failover`` if a load balancer could not take the VIP.
+  - minio_prometheus - the alert ``MinioVipNotReady`` fires for a load balancer that could not take the VIP.
+bugfixes:
+  - >-
+    minio_server - the line of a drive in ``/etc/fstab`` keeps its type and options. Earlier releases wrote ``xfs`` for ext4, so the drive did not
+    mount at the next boot. ``site.yml`` corrects the type. Add options again that were dropped, such as ``_netdev``.
+  - >-
+    minio_server - MinIO starts although the XFS of a drive has shut down. A missing drive delays it by ten seconds instead of 90,
+    and is mounted when it appears.
+  - minio_lb - a load balancer takes the VIP again after a restart of its bond, VLAN or bridge, and after a boot at which the interface came late.
+  - minio_host - the firewall lets in each address that a host connects from, such as the first of two in one subnet.
+  - replace_node.yml - the new host can have another address. The other load balancers kept the old one, so two hosts held the VIP.
+  - replace_drive.yml - a node that does not respond, or responds with 429, stops the removal of a working drive. The new drive may have ext4.

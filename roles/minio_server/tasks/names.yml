@@ -1,0 +1,6 @@
+---
+- name: names | Update the nodes' addresses in /etc/hosts
+  oracle1.minio.host:
+    owner: root
+    group: root
+    files: "{{ __minio_server_names }}"
