@@ -35,14 +35,14 @@ def lines(path: str, fstab: str) -> list[dict[str, str]]:
 def names(source: str, device: str, tags: Facts) -> bool | None:
     """Whether a source of fstab stands for the device. None if it names no device at all.
 
-    `tags`: the `uuid` and `label` of the device's file system.
+    `tags`: the `uuid` and `label` of the device's file system, with the escapes of blkid.
     """
     if tag := _TAG.fullmatch(source):
         kind, value = tag[1].lower(), tag[2]
         source = f"/dev/disk/by-{kind}/{value}"
         # The link tells which of two equal labels wins. Without udev, there is none.
         if kind in ("uuid", "label") and not os.path.exists(source):
-            return bool(tags[kind] == value)
+            return re.sub(r"\\(.)", r"\1", tags[kind]) == value
     if not source.startswith("/dev/"):
         return None
     try:
@@ -51,13 +51,19 @@ def names(source: str, device: str, tags: Facts) -> bool | None:
         return False
 
 
+def is_container() -> bool:
+    with contextlib.suppress(OSError):
+        command = ["systemd-detect-virt", "--container", "--quiet"]
+        return not subprocess.run(command, check=False).returncode
+    return False
+
+
 def has_other_mounter(mount: Facts) -> bool:
     """Whether ZFS, a container's manager or a mount unit mounts this without a line in fstab."""
     where = re.compile(rf"(?m)^Where=\s*{re.escape(mount['point'])}/?\s*$")
     return (
         mount["fstype"] == "zfs"
-        or subprocess.run(["systemd-detect-virt", "--container", "--quiet"], check=False).returncode
-        == 0
+        or is_container()
         or any(
             where.search(read_text(os.path.join(folder, name)))
             for folder in filter(os.path.isdir, UNITS)
@@ -93,6 +99,9 @@ def malformed(found: Facts) -> str:
 def fault(drive: Facts) -> str:
     """Return why a mounted drive would not be mounted at the next boot, with the fix, or ""."""
     found, mount = drive["boot"], drive["mount"]
+    # A failed drive has a check of its own, and its device may not tell its UUID.
+    if drive["format_error"]:
+        return ""
     if not found["lines"]:
         return "" if found["other_mounter"] else "/etc/fstab has no line for it; run site.yml"
     line = found["lines"][0]
@@ -106,8 +115,7 @@ def fault(drive: Facts) -> str:
         )
     if not has_type(line, mount["fstype"]):
         return f"/etc/fstab says {line['type']}, but the drive has {mount['fstype']}; run site.yml"
-    # A failed drive has a check of its own.
-    error = "" if drive["format_error"] else trial(line)
+    error = trial(line)
     return error and (
         f"mount rejects the options {line['options']} ({error}); correct them in /etc/fstab"
     )

@@ -35,7 +35,7 @@ def problem(found: Facts, is_named: bool) -> str:
     state, mount = found["boot"], found["mount"]
     if text := boot.malformed(state):
         return text
-    if is_named or not mount or state["other_mounter"]:
+    if is_named or not mount or state["other_mounter"] or found["format_error"]:
         return ""
     if state["names_drive"] is False:
         return (

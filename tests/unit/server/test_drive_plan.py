@@ -36,6 +36,7 @@ def seen(mounted: bool = False, **device: Any) -> dict[str, Any]:
             "other_mounter": False,
         },
         "format_json": None,
+        "format_error": "",
     }
 
 

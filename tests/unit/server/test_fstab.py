@@ -9,6 +9,7 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import boot
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import verify_services
+from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import fstab
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology.drive_plan import plan_drives
 
 PATH = "/mnt/a"
@@ -163,6 +164,15 @@ def test_verification_fails_for_a_drive_that_would_not_mount(text, words):
     probes = {"minio1": {"boot_faults": {PATH: boot.fault(drive(text))}}, "minio2": None}
     (check,) = verify_services.check_boot(probes)
     assert not check["ok"] and f"minio1:{PATH}" in check["detail"] and words in check["detail"]
+
+
+def test_failed_drive_is_not_blamed_on_fstab():
+    found = {**drive("UUID=other /mnt/a ext4 rw", uuid=""), "format_error": "Input/output error"}
+    assert (boot.fault(found), fstab.problem(found, is_named=False)) == ("", "")
+
+
+def test_label_with_a_space_is_recognised():
+    assert boot.names("LABEL=my data", "/dev/null", {"uuid": "1234", "label": r"my\ data"})
 
 
 def test_parser_decodes_escapes():
