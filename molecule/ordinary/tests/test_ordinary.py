@@ -11,6 +11,7 @@ from collections.abc import Iterator
 import pytest
 import requests
 
+from tests.support import ROOT
 from tests.support.collection.credentials import USER, ca_file, secret
 from tests.support.load import Load
 from tests.support.scenario.health import wait_until
@@ -23,11 +24,22 @@ LOGIN = {
     "ansible_become": True,
     "ansible_become_password": "{{ __molecule_password }}",
 }
+DRIVE = "/mnt/minio/drive1"
+EXAMPLES = {
+    readme: found[1]
+    for readme in sorted(ROOT.glob("roles/*/README.md"))
+    if (found := re.search(r"on its own:\n\n```yaml\n(.*?)```", readme.read_text(), re.DOTALL))
+}
 
 
 @pytest.fixture(scope="module")
-def run(tmp_path_factory):
-    return Project(tmp_path_factory.mktemp("project"), LOGIN).run
+def project(tmp_path_factory):
+    return Project(tmp_path_factory.mktemp("project"), LOGIN)
+
+
+@pytest.fixture(scope="module")
+def run(project):
+    return project.run
 
 
 @contextlib.contextmanager
@@ -142,6 +154,9 @@ def test_closed_ports_behind_ufw_and_firewalld_are_named_before_a_drive_is_forma
 
 
 def test_site_playbook_with_the_tls_tag_opens_ports_in_ufw_and_in_the_zone_of_the_interface(run):
+    # From now on, minio3 connects to minio1 from a second address, which no name stands for.
+    second = "ip address add 198.18.23.83/26 dev eth1; ip route add 198.18.23.71 dev eth1 src 198.18.23.83"
+    assert ssh("minio3", "sh", "-ec", second).returncode == 0
     done = run("site", "--tags", "tls")
     assert done.status == 0, done.text[-5000:]
     assert "oracle1-minio" in ssh("minio1", "ufw", "status").stdout
@@ -188,6 +203,46 @@ def test_second_site_playbook_run_changes_nothing_after_docker_adds_a_network_to
 def test_run_on_one_host_changes_nothing(run):
     again = run("site", "--limit", f"minio3{NODES}", "--skip-tags", "verify")
     assert (again.status, again.changed()) == (0, []), again.text[-3000:]
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("readme", EXAMPLES, ids=lambda path: path.parent.name)
+def test_example_of_a_role_changes_nothing(project, readme):
+    (project.folder / "example.yml").write_text(EXAMPLES[readme])
+    done = project.run("example")
+    # The role minio_report writes its report on the controller.
+    changed = [name for name in done.changed() if ": write | " not in name]
+    assert (done.status, changed) == (0, []), done.text[-3000:]
+
+
+@pytest.mark.nightly
+def test_fstab_line_that_would_fail_at_boot_is_found_and_repaired_with_the_users_options(run):
+    def write(host: str, rest: str) -> None:
+        assert ssh(host, "sed", "-i", rf"s|\({DRIVE}\) .*|\1 {rest}|", "/etc/fstab").returncode == 0
+
+    write("minio1", "ext4 discard,_netdev 0 2")
+    write("minio2", "xfs nobarrier,nofail 0 0")
+    failed = run("verify")
+    assert failed.status, failed.text[-3000:]
+    assert f"minio1:{DRIVE} would not be mounted: /etc/fstab says ext4" in failed.text
+    assert (
+        f"minio2:{DRIVE} would not be mounted: mount rejects the options nobarrier" in failed.text
+    )
+    write("minio2", "xfs defaults 0 0")
+    repaired = run("site", "--tags", "server,verify")
+    assert repaired.status == 0, repaired.text[-3000:]
+    line = f"{DRIVE} xfs discard,_netdev,nofail,x-systemd.device-timeout=10s 0 2"
+    assert line in ssh("minio1", "cat", "/etc/fstab").stdout
+
+
+@pytest.mark.nightly
+def test_verify_playbook_names_a_standby_that_could_not_take_the_vip(run):
+    (standby,) = {"minio2", "minio3"} - holders().keys()
+    with outer_firewall(standby, "tcp dport 9145 reject with tcp reset"):
+        time.sleep(8)
+        failed = run("verify")
+    assert failed.status, failed.text[-3000:]
+    assert f"{standby} could not take the VIP: keepalived is in the state FAULT" in failed.text
 
 
 @pytest.mark.nightly
