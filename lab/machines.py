@@ -6,6 +6,7 @@
 The VMs are emulated, because many machines lack a working KVM. That is five to ten times slower. Set LAB_ACCELERATOR=kvm to use KVM.
 Ansible logs in as the user `ops` with sudo. cloud-init sets up each VM, and rewrites /etc/hosts at each boot.
 `"selinux": true` makes a host enforce SELinux. Debian's policy prevents cloud-init from starting on such a host.
+`"nvme": true` attaches its drives as NVMe devices with the serial numbers drive1, drive2, ... `"bond": true` puts its address on the bond bond0.
 Each VM's disk, console log, PID file and QEMU monitor socket are in build/lab/NAME/machines.
 Uses only the standard library. Requires qemu-system, mmdebstrap and e2fsprogs.
 """
@@ -33,7 +34,7 @@ from lookalikes import LOOKALIKES
 PACKAGES = (
     "systemd-sysv,dbus,udev,python3,ca-certificates,iproute2,curl,openssh-server,sudo,cloud-init,cloud-initramfs-growroot,dmsetup,"
     "linux-image-cloud-{arch},netbase,selinux-policy-default,policycoreutils-python-utils,python3-apt,"
-    "keepalived,nftables,nginx,python3-cryptography,xfsprogs"
+    "keepalived,nftables,nginx,python3-cryptography,xfsprogs,lvm2,e2fsprogs"
 )
 EMULATOR = {"amd64": ["qemu-system-x86_64"], "arm64": ["qemu-system-aarch64", "-machine", "virt"]}
 # QEMU's CPU model per architecture. With the newest x86 model, programs would use vector instructions that are slow to emulate.
@@ -42,11 +43,15 @@ CONSOLE = {"amd64": "ttyS0", "arm64": "ttyAMA0"}
 MEMORY = "1400"
 # The systemd-networkd configuration with a VM's static address. cloud-init does not configure the network.
 NETWORK = """[Match]
-Type=ether
+{match}
 [Network]
 Address={address}/24
 Gateway={gateway}
 """
+BOND = {
+    "bond.netdev": "[NetDev]\nName=bond0\nKind=bond\nMACAddress={hardware}\n[Bond]\nMode=active-backup\nMIIMonitorSec=100ms\n",
+    "port.network": "[Match]\nType=ether\n[Network]\nBond=bond0\n",
+}
 CLOUD_INIT = """#cloud-config
 manage_etc_hosts: true
 """
@@ -121,10 +126,20 @@ class Machines(Lab):
         if not disk.exists():
             run("cp", "--sparse=always", f"{image}/disk", str(disk))
             with mounted(disk) as root:
-                write(
-                    root / "etc/systemd/network/lab.network",
-                    NETWORK.format(address=spec["address"], gateway=first),
-                )
+                match = "Name=bond0" if spec.get("bond") else "Type=ether"
+                for name, text in {
+                    "lab.network": NETWORK,
+                    **(BOND if spec.get("bond") else {}),
+                }.items():
+                    write(
+                        root / "etc/systemd/network" / name,
+                        text.format(
+                            match=match,
+                            address=spec["address"],
+                            gateway=first,
+                            hardware=hardware(spec),
+                        ),
+                    )
                 write(root / "etc/hostname", f"{host}\n")
                 write(root / "etc/resolv.conf", Path("/etc/resolv.conf").read_text())
                 write(
@@ -158,12 +173,9 @@ class Machines(Lab):
                 "-drive",
                 f"file={path},if=none,id=file{number},format=raw,cache=unsafe",
                 "-device",
-                f"virtio-blk-pci,drive=file{number},id=drive{number}",
+                f"{'nvme' if number and spec.get('nvme') else 'virtio-blk-pci'},drive=file{number},id=drive{number},serial=drive{number}",
             )
         ]
-        hardware = "52:54:00:" + ":".join(
-            f"{int(part):02x}" for part in spec["address"].split(".")[1:]
-        )
         # Mask units that add minutes to a boot and are not needed here.
         masked = " ".join(
             f"systemd.mask={unit}.service"
@@ -195,7 +207,7 @@ class Machines(Lab):
             "-netdev",
             f"tap,id=lan,ifname={tap},script=no,downscript=no",
             "-device",
-            f"virtio-net-pci,netdev=lan,mac={hardware}",
+            f"virtio-net-pci,netdev=lan,mac={hardware(spec)}",
             "-device",
             "virtio-rng-pci",
             "-display",
@@ -278,6 +290,11 @@ class Machines(Lab):
             if name.startswith(f"{self.bridge[4:]}-"):
                 run("ip", "link", "delete", name)
         super().down()
+
+
+def hardware(spec: dict[str, Any]) -> str:
+    """Return a VM's MAC address, which ends with its IP address."""
+    return "52:54:00:" + ":".join(f"{int(part):02x}" for part in spec["address"].split(".")[1:])
 
 
 @contextlib.contextmanager

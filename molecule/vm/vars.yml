@@ -1,6 +1,11 @@
 ---
 minio_lb_address: 198.18.30.10
 minio_server_manage_hosts_file: true
+__molecule_drives:
+  minio1: {device: /dev/disk/by-id/nvme-QEMU_NVMe_Ctrl_drive1, format: true}
+  minio2: {}
+  minio3: {device: /dev/vdb, format: true}
+minio_server_drives: ["{{ __molecule_drives[inventory_hostname] | default({}) | combine({'path': '/mnt/minio/drive1'}) }}"]
 # Seconds to wait until a node serves requests. Raised because an emulated machine is about ten times slower than a real one.
 minio_server_serve_timeout: 1800
 # Seconds that verify.yml waits for repairs. Raised because emulated machines are slow.

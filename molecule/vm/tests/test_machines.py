@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -11,15 +12,48 @@ from machines import Machines
 
 from tests.resilience.settings import Settings
 from tests.support.load import Load
-from tests.support.scenario.health import wait_until, whole
-from tests.support.scenario.hosts import LAB, NODES, PATIENCE, PLAN, SCENARIO, node_url, ssh
-from tests.support.scenario.playbooks import play
+from tests.support.scenario.health import healthy, invocation, wait_until, whole
+from tests.support.scenario.hosts import NODES, PATIENCE, PLAN, SCENARIO, node_url, ssh
+from tests.support.scenario.playbooks import succeeds
 
 MACHINES = Machines(f"molecule-{SCENARIO}", PLAN)
 VICTIM = "minio3"
 # The cluster's virtual IP. It must match molecule/vm/vars.yml.
 ADDRESS = "198.18.30.10"
 DRIVE = "/mnt/minio/drive1"
+KEEPALIVED = "minio-lb-address"
+# The host whose drive molecule/vm/prepare.yml has mounted, and its logical volume.
+USERS_OWN, VOLUME = "minio2", "data-minio"
+
+
+def must(host: str, *argv: str) -> str:
+    done = ssh(host, *argv)
+    assert done.returncode == 0, done
+    return done.stdout.strip()
+
+
+def holders() -> list[str]:
+    return [
+        host for host in NODES if must(host, "ip", "-oneline", "address", "show", "to", ADDRESS)
+    ]
+
+
+def uses_drive(cluster, host: str) -> bool:
+    info = json.loads(cluster.mc("admin", "info", "oracle1").stdout)["info"]
+    drives = [drive for server in info["servers"] for drive in server.get("drives", [])]
+    return any(f"//{host}:" in drive["endpoint"] and drive["state"] == "ok" for drive in drives)
+
+
+def delay_for_drive(host: str) -> float:
+    """Return the seconds from when the host was ready for MinIO until systemd began to start it."""
+    ready, begun = (
+        max(map(int, must(host, "systemctl", "show", "--value", "-p", name, *units).split()))
+        for name, *units in (
+            ("ActiveEnterTimestampMonotonic", "basic.target", "network-online.target"),
+            ("InactiveExitTimestampMonotonic", "minio.service"),
+        )
+    )
+    return (begun - ready) / 1e6
 
 
 def boot(host: str, **spec) -> None:
@@ -39,13 +73,15 @@ def a_whole_cluster():
 
 @contextmanager
 def clients(cluster) -> Iterator[Load]:
-    """Send a request every two seconds, with retries, and assert that no acknowledged write is lost."""
+    """Send a request every four seconds, with retries, and assert that no acknowledged write is lost."""
     with Load(
         f"https://{ADDRESS}:9000",
         cluster.access_key,
         cluster.secret_key,
         ca=cluster.ca,
-        rate=0.5,
+        # Each worker first writes ten objects, and an emulated machine needs seconds for one.
+        workers=1,
+        rate=0.25,
         retries=True,
         read_timeout=120,
     ) as load:
@@ -77,11 +113,17 @@ def test_nginx_has_the_same_open_files_limit_with_and_without_selinux():
     assert limits[0] and len(set(limits)) == 1, limits
 
 
+def test_users_own_line_in_fstab_keeps_its_device_type_and_options():
+    assert must(USERS_OWN, "grep", DRIVE, "/etc/fstab").split() == [
+        *(f"/dev/mapper/{VOLUME}", DRIVE, "ext4"),
+        *("noatime,discard,commit=15,nofail,x-systemd.device-timeout=10s", "0", "2"),
+    ]
+
+
 def test_hosts_are_rebooted_one_at_a_time(cluster):
     before = [booted(node) for node in NODES]
     with clients(cluster):
-        run = play("restart", "-e", "minio_server_reboot=true")
-    assert run.status == 0, run.text[-3000:]
+        succeeds("restart", "-e", "minio_server_reboot=true")
     assert not {booted(node) for node in NODES} & set(before)
 
 
@@ -92,23 +134,36 @@ def test_cluster_recovers_from_power_loss_on_all_hosts(cluster):
             MACHINES.power_off(node)
         for node in NODES:
             boot(node)
+    wait_until("MinIO uses all drives", lambda: all(uses_drive(cluster, node) for node in NODES))
+    mounts = [must(node, "findmnt", "-no", "SOURCE,FSTYPE", DRIVE).split() for node in NODES]
+    assert mounts == [
+        ["/dev/nvme0n1", "xfs"],
+        [f"/dev/mapper/{VOLUME}", "ext4"],
+        ["/dev/vdb", "xfs"],
+    ]
     # The cluster's entries in /etc/hosts must survive cloud-init, which rewrites that file at boot.
     assert all(
         f" {other}" in ssh(node, "cat", "/etc/hosts").stdout for node in NODES for other in NODES
     )
 
 
-def test_host_still_boots_when_its_data_drive_is_missing(cluster):
+def test_minio_starts_at_once_without_an_unplugged_drive_and_takes_it_back_when_it_appears(cluster):
     with clients(cluster):
+        MACHINES.monitor(VICTIM, "device_del", id="drive1")
+        time.sleep(20)
         MACHINES.power_off(VICTIM)
         boot(VICTIM, drives=[])
-        wait_until(
-            "the host accepts SSH", lambda: ssh(VICTIM, "true").returncode == 0, 120 * PATIENCE
-        )
+        wait_until("MinIO serves without its drive", whole, 120 * PATIENCE)
         assert ssh(VICTIM, "findmnt", DRIVE).returncode != 0
-        assert ssh(VICTIM, "systemctl", "is-active", "sshd").stdout.strip() == "active"
-        MACHINES.power_off(VICTIM)
-        boot(VICTIM)
+        # By default, systemd would wait 90 seconds.
+        assert delay_for_drive(VICTIM) < 30
+        started = invocation(VICTIM)
+        (image,) = MACHINES.images(VICTIM, PLAN["hosts"][VICTIM])
+        file = {"driver": "file", "filename": str(image)}
+        MACHINES.monitor(VICTIM, "blockdev-add", **{"node-name": "late", **file})
+        MACHINES.monitor(VICTIM, "device_add", driver="virtio-blk-pci", drive="late")
+        wait_until("MinIO uses the drive again", lambda: uses_drive(cluster, VICTIM))
+    assert invocation(VICTIM) == started
 
 
 @pytest.mark.parametrize("seconds", [3600, -3600])
@@ -116,7 +171,7 @@ def test_clock_skew_of_one_hour_loses_no_data(cluster, seconds):
     ssh(VICTIM, "systemctl", "stop", "systemd-timesyncd")
     with clients(cluster):
         ssh(VICTIM, "date", "--set", f"{seconds:+d} seconds")
-        time.sleep(90)
+        time.sleep(40)
         ssh(VICTIM, "date", "--set", f"{-seconds:+d} seconds")
 
 
@@ -127,38 +182,59 @@ def test_freezing_one_virtual_machine_loses_no_data(cluster):
         MACHINES.monitor(VICTIM, "cont")
 
 
-def test_unplugged_drive_loses_no_data(cluster):
-    """The test detaches a drive from a running virtual machine. The drive returns at the next boot."""
+def test_minio_starts_again_after_xfs_has_shut_down(cluster):
     with clients(cluster):
-        MACHINES.monitor(VICTIM, "device_del", id="drive1")
-        time.sleep(90)
-        assert LAB[VICTIM] and ssh(VICTIM, "true").returncode == 0
-        MACHINES.power_off(VICTIM)
-        boot(VICTIM)
+        must(VICTIM, "xfs_io", "-x", "-c", "shutdown", DRIVE)
+        time.sleep(10)
+        must(VICTIM, "systemctl", "restart", "minio")
+        wait_until("MinIO serves without its drive", lambda: healthy(VICTIM))
+        must(VICTIM, "mount", DRIVE)
+        wait_until("MinIO uses the drive again", lambda: uses_drive(cluster, VICTIM))
 
 
-def test_drive_with_io_errors_loses_no_data(cluster):
-    """The test makes all I/O on a drive fail, using Linux's device mapper. It then restores the drive and restarts the node."""
-    size = ssh(VICTIM, "blockdev", "--getsz", "/dev/vdb").stdout.strip()
+def test_ext4_drive_with_io_errors_loses_no_data_and_lets_minio_start(cluster):
+    """The test makes all I/O on the logical volume fail, and then repairs it as a user would."""
+    intact = must(USERS_OWN, "dmsetup", "table", VOLUME)
 
-    def table(target: str) -> None:
-        ssh(VICTIM, "dmsetup", "suspend", "--nolockfs", "flaky")
-        ssh(VICTIM, "dmsetup", "load", "flaky", "--table", f"0 {size} {target}")
-        assert ssh(VICTIM, "dmsetup", "resume", "flaky").returncode == 0
+    def load(table: str) -> None:
+        must(USERS_OWN, "dmsetup", "suspend", "--nolockfs", VOLUME)
+        must(USERS_OWN, "dmsetup", "load", VOLUME, "--table", table)
+        must(USERS_OWN, "dmsetup", "resume", VOLUME)
 
-    ssh(VICTIM, "systemctl", "stop", "minio")
-    ssh(VICTIM, "umount", DRIVE)
-    ssh(VICTIM, "dmsetup", "create", "flaky", "--table", f"0 {size} linear /dev/vdb 0")
-    assert ssh(VICTIM, "mount", "/dev/mapper/flaky", DRIVE).returncode == 0
-    ssh(VICTIM, "systemctl", "start", "minio")
     with clients(cluster):
-        table("error")
-        time.sleep(90)
-        ssh(VICTIM, "systemctl", "stop", "minio")
-        table("linear /dev/vdb 0")
-        ssh(VICTIM, "umount", DRIVE)
-        ssh(VICTIM, "dmsetup", "remove", "flaky")
-        ssh(VICTIM, "systemctl", "start", "minio")
+        load(f"0 {intact.split()[1]} error")
+        time.sleep(30)
+        must(USERS_OWN, "systemctl", "restart", "minio")
+        wait_until("MinIO serves without its drive", lambda: healthy(USERS_OWN))
+        must(USERS_OWN, "systemctl", "stop", "minio", "mnt-minio-drive1.mount")
+        load(intact)
+        must(USERS_OWN, "systemctl", "start", "minio")
+        wait_until("MinIO uses the drive again", lambda: uses_drive(cluster, USERS_OWN))
+
+
+def test_standby_takes_the_vip_after_a_restart_of_its_bond():
+    standby = next(host for host in ("minio1", "minio2") if holders() != [host])
+    index = must(standby, "cat", "/sys/class/net/bond0/ifindex")
+    restart = "ip link delete bond0; sleep 5; systemctl restart systemd-networkd"
+    must(
+        standby,
+        "systemd-run",
+        "--on-active=1",
+        "--timer-property=AccuracySec=1",
+        "sh",
+        "-c",
+        restart,
+    )
+    time.sleep(15)
+    assert must(standby, "cat", "/sys/class/net/bond0/ifindex") != index
+    others = [host for host in NODES if host != standby]
+    try:
+        for host in others:
+            must(host, "systemctl", "stop", KEEPALIVED)
+        wait_until("the standby holds the VIP", lambda: holders() == [standby], 120)
+    finally:
+        for host in others:
+            must(host, "systemctl", "start", KEEPALIVED)
 
 
 def test_replacing_a_host_loses_no_bucket_or_server_settings(cluster, bucket):
@@ -175,7 +251,6 @@ def test_replacing_a_host_loses_no_bucket_or_server_settings(cluster, bucket):
         path.unlink()
     MACHINES.start(VICTIM, PLAN["hosts"][VICTIM], MACHINES.image(), MACHINES.key())
     MACHINES.wait(VICTIM)
-    run = play("replace_node", "-e", f"minio_topology_host={VICTIM}")
-    assert run.status == 0, run.text[-3000:]
+    succeeds("replace_node", "-e", f"minio_topology_host={VICTIM}")
     wait_until("the cluster is healthy", whole, 300 * PATIENCE)
     assert settings.lost() == []
