@@ -18,7 +18,7 @@ DEFAULTS = ["defaults", "noatime"]
 NOFAIL, TIMEOUT = "nofail", "x-systemd.device-timeout=10s"
 # The options that also fit another type of file system.
 _GENERIC = re.compile(r"defaults|_netdev|[xX]-.*|no(fail|dev|suid|exec)|\w+atime|discard")
-# What somebody has chosen, among the options that the kernel shows for a mount.
+# The options of a live mount that are not the kernel's defaults.
 _CHOSEN = re.compile(r"no(dev|suid|exec|uuid)|discard|(log|rt)dev=.*|(usr|grp|prj)quota")
 
 
@@ -55,7 +55,7 @@ def plan(found: Facts, source: str) -> dict[str, str]:
     """
     state, mount = found["boot"], found["mount"]
     old = state["lines"][0] if state["lines"] else {}
-    if not source and state["other_mounter"]:
+    if not source and (state["other_mounter"] or found["format_error"]):
         return {}
     fstype = mount["fstype"] if mount else found["device"]["fstype"] or "xfs"
     line = {"point": found["path"], "type": fstype, "dump": "0", "passno": "0", **old}
@@ -64,7 +64,7 @@ def plan(found: Facts, source: str) -> dict[str, str]:
     else:
         shown = [*mount["options"], *mount["fs_options"]] if mount else []
         options = DEFAULTS + list(filter(_CHOSEN.fullmatch, shown))
-    # A line that names no device, such as a bind mount, stays as it is.
+    # A line that names no device, such as a bind mount, gets only nofail.
     if source or not old or state["names_drive"] is not None:
         if not state["names_drive"] or may_change(old["source"]):
             line["source"] = source or (

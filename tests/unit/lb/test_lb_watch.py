@@ -75,7 +75,7 @@ def test_verification_names_why_a_host_could_not_take_the_vip(host, change, word
         ([{"socket": False}], False),
         ([{"socket": False}, {}], True),
         ([{"socket": False}, {"socket": True}, {"socket": False}], False),
-        # Somebody has stopped keepalived, or has restarted it already.
+        # keepalived is stopped, or was restarted already.
         ([{"pid": 0, "socket": False}, {}, {}], False),
         ([{"pid": 8, "links": [{**BOND, "ifindex": 6}, VLAN]}, {}], False),
     ],

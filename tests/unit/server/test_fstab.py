@@ -171,6 +171,12 @@ def test_failed_drive_is_not_blamed_on_fstab():
     assert (boot.fault(found), fstab.problem(found, is_named=False)) == ("", "")
 
 
+def test_failed_drive_that_was_mounted_by_hand_gets_no_line():
+    found = {**drive("", uuid="", by_uuid=False), "format_error": "Input/output error"}
+    planned, problems = plan(PATH_ONLY, found)
+    assert (planned["line"], planned["due"], problems) == ({}, False, [])
+
+
 def test_label_with_a_space_is_recognised():
     assert boot.names("LABEL=my data", "/dev/null", {"uuid": "1234", "label": r"my\ data"})
 
