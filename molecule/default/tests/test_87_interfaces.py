@@ -10,7 +10,7 @@ import pytest
 from tests.support.scenario.health import wait_until, whole
 from tests.support.scenario.hosts import GROUPS, LAB, ssh
 
-VIP, UNIT = "198.18.20.10", "minio-lb-address"
+VIP, UNIT, COLLECTOR = "198.18.20.10", "minio-lb-address", "oracle1-minio-collect"
 METRICS = "cat $(grep -o '/[^ ]*\\.prom' /etc/systemd/system/oracle1-minio-collect.service)"
 
 
@@ -26,7 +26,9 @@ def holders() -> list[str]:
 
 def is_ready(host: str) -> bool:
     """Return the metric on which the alert MinioVipNotReady rests."""
-    text = run(host, f"systemctl start oracle1-minio-collect; {METRICS}")
+    # systemd refuses the sixth start within ten seconds, unless its counter is reset.
+    start = f"systemctl reset-failed {COLLECTOR}; systemctl start {COLLECTOR}"
+    text = run(host, f"{start}; {METRICS}")
     assert "\noracle1_minio_balancer_vip_ready " in text
     return "\noracle1_minio_balancer_vip_ready 1\n" in text
 
