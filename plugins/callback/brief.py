@@ -15,7 +15,9 @@ description:
     seconds. With C(-v), it shows every task as the default callback does.
   - Hides plays without such output, and deprecation warnings about the code of other collections'
     modules that the roles call.
-  - Ends with a summary of the changes per host, the restarted services and the pending work.
+  - Shows an unreachable host once, in one line.
+  - Ends with a summary of the changes per host, the restarted services and the pending work, with
+    the warnings of preflight that are new, and with the cause of a failure and the next command.
 extends_documentation_fragment:
   - ansible.builtin.default_callback
   - ansible.builtin.result_format_callback
@@ -24,11 +26,13 @@ requirements:
 """
 
 import threading
-from typing import Any
+from pathlib import Path
+from typing import Any, Callable
 
 from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as Default
 
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output import failures, known_warnings
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 SLOW_SECONDS = 2.0
@@ -43,6 +47,13 @@ class CallbackModule(Default):
     def __init__(self) -> None:
         super().__init__()
         self._summary = Summary()
+        self._failures = failures.Failures()
+        # The messages of failures, which are shown here only if the run goes on.
+        self._untold: list[str] = []
+        self._away: set[str] = set()
+        self._warnings: list[str] = []
+        self._reports: Path | None = None
+        self._playbook = ""
         self._timer: threading.Timer | None = None
         self._lock = threading.RLock()
         self._waiting_play: Any = None
@@ -50,6 +61,11 @@ class CallbackModule(Default):
     @property
     def _brief(self) -> bool:
         return not self._display.verbosity
+
+    @property
+    def _is_one_screen(self) -> bool:
+        """The status has no progress and no recap, which would grow with the number of hosts."""
+        return self._brief and self._playbook == "status.yml"
 
     def get_option(self, k: str, hostvars: Any = None) -> Any:
         if k == "display_skipped_hosts" and self._brief:
@@ -77,11 +93,18 @@ class CallbackModule(Default):
 
     def _task_start(self, task: Any, prefix: str | None = None) -> None:
         self._end_task()
+        for text in dict.fromkeys(self._untold):
+            self._display.display(text, color=constants.COLOR_ERROR)
+        self._untold = []
         super()._task_start(task, prefix)
-        if self._brief:
+        if self._brief and not self._is_one_screen:
             self._timer = threading.Timer(SLOW_SECONDS, self._show_slow, [task])
             self._timer.daemon = True
             self._timer.start()
+
+    def v2_playbook_on_start(self, playbook: Any) -> None:
+        self._playbook = Path(playbook._file_name).name
+        super().v2_playbook_on_start(playbook)
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         self._end_task()
@@ -102,6 +125,9 @@ class CallbackModule(Default):
 
     def _record(self, result: Any) -> None:
         task = result.task
+        preflight = result.result.get("ansible_facts", {}).get("__minio_preflight_result")
+        if preflight and (inventory := result.host.vars.get("inventory_dir")):
+            self._warnings, self._reports = preflight["warnings"], Path(inventory) / ".reports"
         if task.check_mode and not self._summary.check_mode:
             return
         host = "the controller" if task.delegate_to == "localhost" else result.host.get_name()
@@ -140,12 +166,48 @@ class CallbackModule(Default):
         text = "\n    ".join([f"{status}: [{self.host_label(result)}]", *lines])
         self._display.display(text, color=constants.COLOR_OK)
 
+    def _is_worded(self, result: Any) -> bool:
+        """Whether one of our tasks has failed with a message that needs no source excerpt."""
+        said = str(result.result.get("msg", failures.UNEXPECTED))
+        is_ours = result.task.get_name().startswith(OURS)
+        return self._brief and is_ours and not said.startswith(failures.UNEXPECTED)
+
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
-        # A manifest or a list of files can fail after some of its changes. An ansible-core that is
-        # too old has no `task`, and must still show the failure of the version check.
-        if hasattr(result, "task") and result.task.action.startswith(OURS):
+        # An ansible-core that is too old has no `task`, and must still show the failure of the
+        # version check.
+        if not hasattr(result, "task"):
+            super().v2_runner_on_failed(result, ignore_errors)
+            return
+        # A manifest or a list of files can fail after some of its changes.
+        if result.task.action.startswith(OURS):
             self._record(result)
-        super().v2_runner_on_failed(result, ignore_errors)
+        failure = None if ignore_errors else self._failures.add_failed(result)
+        if not failure or not self._is_worded(result):
+            super().v2_runner_on_failed(result, ignore_errors)
+            return
+        self._print_task_banner(result.task)
+        self._handle_warnings(result.result)
+        self._display.display(f"failed: [{self.host_label(result)}]", color=constants.COLOR_ERROR)
+        self._untold.append("\n".join(f"    {line}" for line in failure.lines))
+
+    def v2_runner_item_on_failed(self, result: Any) -> None:
+        if result.result.get("unreachable"):
+            self._unreachable(result, super().v2_runner_item_on_failed)
+        elif result.task.ignore_errors or not self._is_worded(result):
+            super().v2_runner_item_on_failed(result)
+
+    def v2_runner_on_unreachable(self, result: Any) -> None:
+        self._unreachable(result, super().v2_runner_on_unreachable)
+
+    def _unreachable(self, result: Any, show_all: Callable[[Any], None]) -> None:
+        self._failures.add_unreachable(result)
+        host = failures.target(result)
+        if not self._brief:
+            show_all(result)
+        elif host not in self._away and "results" not in result.result:
+            self._away.add(host)
+            line = f"unreachable: [{host}] {failures.connection_error(result.result)}"
+            self._display.display(line, color=constants.COLOR_UNREACHABLE)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         if self._is_shown(result):
@@ -153,5 +215,14 @@ class CallbackModule(Default):
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._end_task()
-        super().v2_playbook_on_stats(stats)
-        self._display.display("\n".join(self._summary.lines()))
+        if not self._is_one_screen:
+            super().v2_playbook_on_stats(stats)
+            self._display.display("\n".join(self._summary.lines()))
+        ending = self._failures.lines(stats)
+        if self._reports:
+            for warning in known_warnings.new(self._reports, self._warnings):
+                self._display.display(f"New warning: {warning}", color=constants.COLOR_WARN)
+            if not ending and not self._summary.check_mode:
+                known_warnings.remember(self._reports, self._warnings)
+        if ending:
+            self._display.display("\n".join(["", *ending]), color=constants.COLOR_ERROR)

@@ -154,9 +154,11 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
     check_redundancy,
     check_speed,
     check_write_quorum,
-    failure,
     round_trip,
     table,
+)
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_failure import (
+    failure,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_services import (
     check_boot,
@@ -207,6 +209,7 @@ def main() -> None:
     # Before the first request, which fails if the server's configuration is lost.
     if params["redundancy"]:
         checks += check_damage(params["redundancy"])
+    info = {}
     try:
         connection = client_module.Connection(**arguments(module))
         client = client_module.Client(connection)
@@ -231,7 +234,7 @@ def main() -> None:
         with open(params["report"], "w", encoding="utf-8") as report:
             json.dump({"endpoint": params["endpoint"], "checks": checks}, report, indent=2)
     result = {"checks": checks, "table": table(checks), "changed": False}
-    message = failure(checks, params["probes"])
+    message = failure(checks, params["probes"], info, wanted.nodes)
     if message:
         module.fail_json(msg=message, **result)
     module.exit_json(**result)

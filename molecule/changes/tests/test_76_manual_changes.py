@@ -29,7 +29,8 @@ def failures():
     """Run verify.yml and return the FAILED rows of its result table."""
     run = play("verify", "-e", "minio_verify_repair_timeout=0")
     assert run.status != 0
-    return "\n".join(row for row in run.result("Show the result")["msg"] if "FAILED" in row)
+    table = run.result("write and read an object through the load balancer")["table"]
+    return "\n".join(row for row in table if "FAILED" in row)
 
 
 def test_verify_playbook_reports_a_node_left_drained_and_a_second_holder_of_the_vip():

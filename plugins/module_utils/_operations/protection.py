@@ -17,6 +17,17 @@ from .._common.names import misresolved
 Probes = Mapping[str, Mapping[str, Any]]
 
 
+def cut_off(info: Mapping[str, Any], probes: Probes) -> list[str]:
+    """Return a message for each node that answers on its host, but is offline for the others."""
+    return [
+        f"MinIO answers on {host}, but the other nodes cannot reach {server['endpoint']}; check "
+        "the firewall and the route"
+        for server in info.get("servers", [])
+        if server["state"] == "offline"
+        and probes.get(host := server["endpoint"].rsplit(":", 1)[0], {}).get("status", 0) > 0
+    ]
+
+
 def links(info: Mapping[str, Any]) -> list[str]:
     """Return a message for each online node that cannot reach another online node."""
     online = {one["endpoint"]: one for one in info.get("servers", []) if one["state"] == "online"}

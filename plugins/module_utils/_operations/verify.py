@@ -61,7 +61,8 @@ def check(name: str, problems: list[str], detail: str) -> dict[str, Any]:
 
 def _fault(seen: Mapping[str, Any] | None) -> str:
     if not seen or seen.get("unreachable"):
-        return "not reached"
+        reason = str((seen or {}).get("msg", "")).strip().rpartition("ssh: ")[2]
+        return "not reached" + f" ({' '.join(reason.split())})" * bool(reason)
     if "status" not in seen:
         return f"the check failed: {seen.get('msg')}"
     return seen["error"] or f"status {seen['status']}"
@@ -294,7 +295,9 @@ def check_protection(
     checks = [
         check(
             "network",
-            protection.links(info) + protection.names(seen, expected.nodes),
+            protection.cut_off(info, seen)
+            + protection.links(info)
+            + protection.names(seen, expected.nodes),
             "the nodes that are online resolve and reach each other",
         )
     ]
@@ -448,19 +451,3 @@ def table(checks: list[dict[str, Any]]) -> list[str]:
     """Format the results of the checks as aligned text lines: status, name, detail."""
     width = max(len(item["name"]) for item in checks)
     return [f"{_status(item):<6}  {item['name']:<{width}}  {item['detail']}" for item in checks]
-
-
-def failure(checks: list[dict[str, Any]], probes: dict[str, dict[str, Any] | None]) -> str:
-    """Return the failure message, with the last log lines of the unhealthy hosts.
-
-    Returns "" if all checks passed.
-    """
-    bad = [f"{item['name']}: {item['detail']}" for item in checks if not item["ok"]]
-    if not bad:
-        return ""
-    logs = [
-        f"last log lines of {host}:\n  " + "\n  ".join(seen["journal"][-8:])
-        for host, seen in probes.items()
-        if seen and seen.get("journal")
-    ]
-    return "\n".join(["The cluster failed verification.", *bad, *logs])

@@ -77,7 +77,8 @@ def check(
 ) -> dict[str, Any]:
     """Run all preflight checks on the hosts' facts.
 
-    Returns `problems`, `warnings` and `table`, the cluster's layout as lines of text.
+    Returns `problems`, `warnings`, `table`, the cluster's layout as lines of text, and `is_built`,
+    whether MinIO already uses all of its drives.
     `results`: one result of oracle1.minio.host_facts per host.
     `inputs`: __minio_preflight_inputs of the same hosts, in the same order.
     `plan`: the result of oracle1.minio.topology.
@@ -105,6 +106,12 @@ def check(
     return {
         "problems": found.problems,
         "warnings": found.warnings,
+        "is_built": not merged["pools_change"]
+        and all(
+            drive["mounted"] and drive["format_json"]
+            for facts in cluster.nodes.values()
+            for drive in facts["drives"]
+        ),
         "table": [
             *plan["table"],
             *format_rows([("capacity", _capacity(cluster))], len(WIDEST_LABEL)),
@@ -121,10 +128,12 @@ def report(
     variable_warnings: Sequence[str] = (),
     fault_warnings: Sequence[str] = (),
     ca_problems: Sequence[str] = (),
+    wants_plan: bool = True,
 ) -> dict[str, list[str]]:
     """Merge the results of all preflight checks into the errors and the text to print.
 
-    Returns `problems`, and `lines`: the cluster's layout followed by the warnings.
+    Returns `problems`, `warnings`, and `lines`: the cluster's layout followed by the warnings.
+    Without `wants_plan`, the layout is left out if MinIO already uses every drive.
     `hosts`, `addresses`: the results of the filters preflight and preflight_addresses.
     """
     warnings = [*variable_warnings, *hosts["warnings"], *addresses["warnings"]]
@@ -134,9 +143,12 @@ def report(
             f"this collection is not tested with minio_release {release}; try it on a test cluster "
             "first"
         )
+    warnings += fault_warnings
+    table = hosts["table"] if wants_plan or not hosts["is_built"] else []
     return {
         "problems": [*hosts["problems"], *addresses["problems"], *ca_problems],
-        "lines": [*hosts["table"], *(f"warning: {text}" for text in (*warnings, *fault_warnings))],
+        "warnings": warnings,
+        "lines": [*table, *(f"warning: {text}" for text in warnings)],
     }
 
 

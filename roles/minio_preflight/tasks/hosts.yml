@@ -6,13 +6,15 @@
       addresses=__minio_preflight_addresses,
       variable_warnings=__minio_preflight_variables.warnings + __minio_preflight_manifest | oracle1.minio.manifest_problems(warnings=true)
       + __minio_preflight_unheard + __minio_duplicates.warnings,
-      fault_warnings=__minio_preflight_faults.warnings, ca_problems=__minio_preflight_ca_problems) }}
+      fault_warnings=__minio_preflight_faults.warnings, ca_problems=__minio_preflight_ca_problems,
+      wants_plan=__minio_needs is not defined or not __minio_changing_tags or ansible_verbosity > 0) }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 
 - name: hosts | Show the topology plan and the warnings
   ansible.builtin.debug:
     msg: "{{ __minio_preflight_result.lines }}"
   run_once: true # noqa: run-once[task] one plan for all hosts
+  when: __minio_preflight_result.lines | length > 0
 
 - name: hosts | Fail if a host check found a problem
   ansible.builtin.assert:

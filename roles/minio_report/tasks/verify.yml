@@ -8,10 +8,8 @@
     timed: "{{ __minio_timed if __minio_is_server else omit }}"
     drives: "{{ minio_server_drives | default([]) | map(attribute='path') | list if __minio_is_server else [] }}"
     vip: "{{ minio_lb_address if __minio_is_balancer else '' }}"
-    services: "{{ __minio_report_services | dict2items | selectattr('value') | map(attribute='key') }}"
-    acme: >-
-      {{ {'names': minio_lb_acme_names, 'port': minio_lb_port | int, 'directory': __minio_lb_acme_dir}
-      if __minio_is_balancer and minio_lb_acme_names else omit }}
+    services: "{{ __minio_report_units }}"
+    acme: "{{ __minio_report_acme or omit }}"
   register: __minio_verify_probe
   # Continue if a host is unreachable. The table of results at the end lists it.
   ignore_unreachable: true
@@ -65,8 +63,7 @@
     monitors: "{{ dict(__minio_report_monitors | zip(__minio_report_monitors | map('extract', hostvars)
       | map(attribute='__minio_verify_targets', default={}))) }}"
     warn_only: "{{ __minio_report_warn_only }}"
-    redundancy: "{{ dict(__minio_report_nodes | zip(__minio_report_nodes | map('extract', hostvars)
-      | map(attribute='__minio_report_redundancy', default={}))) }}"
+    redundancy: "{{ __minio_report_repairs }}"
     report: "{{ minio_verify_report | expanduser | realpath if minio_verify_report else omit }}"
   register: __minio_verify_result
   # Do not fail on a failed check yet: the result table is printed first, and the last task fails.
@@ -82,7 +79,9 @@
 
 - name: verify | Show the result
   ansible.builtin.debug:
-    msg: "{{ __minio_verify_result.table | default(['Verification is skipped in check mode, because the cluster may not exist yet.']) }}"
+    # The next task has the failed checks.
+    msg: >-
+      {{ __minio_verify_result.table | default(['Verification is skipped in check mode, because the cluster may not exist yet.']) | reject('match', 'FAILED') }}
   run_once: true
 
 - name: verify | Fail if any check failed

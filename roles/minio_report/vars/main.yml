@@ -22,6 +22,11 @@ __minio_report_services:
   minio-lb-acme.timer: "{{ __minio_is_balancer and minio_lb_acme_names | length > 0 }}"
   prometheus-node-exporter.service: "{{ __minio_has_exporters }}"
   oracle1-minio-collect.timer: "{{ __minio_has_exporters }}"
+__minio_report_units: "{{ __minio_report_services | dict2items | selectattr('value') | map(attribute='key') }}"
+__minio_report_acme: >-
+  {{ {'names': minio_lb_acme_names, 'port': minio_lb_port | int, 'directory': __minio_lb_acme_dir} if __minio_is_balancer and minio_lb_acme_names else {} }}
+__minio_report_repairs: >-
+  {{ dict(__minio_report_nodes | zip(__minio_report_nodes | map('extract', hostvars) | map(attribute='__minio_report_redundancy', default={}))) }}
 # A run that changes the cluster, such as restart.yml, only warns of a part that it has not set up. Each part is known by a result that its role registers.
 __minio_report_warn_only: >-
   {% set hosts = ansible_play_hosts_all | map('extract', hostvars) -%}

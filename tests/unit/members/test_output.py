@@ -43,9 +43,13 @@ def test_playbook_output_ends_with_a_summary_of_changes_and_pending_work(tmp_pat
     assert [said.count(f"TASK [{name}]") for name in ("Message", "Change", "Failure")] == [1, 1, 1]
     assert all("TASK [" in play for play in said.split("PLAY [")[1:])
     assert "\n    nodes   ok\n    drives  ok: 3\n" in said
-    assert said.splitlines()[-2:] == [
+    assert said.splitlines()[-6:] == [
         f"Changed on localhost: {tmp_path}/made",
         "Pending: minio3 is down",
+        "",
+        "The run failed on localhost:",
+        "  the reason",
+        "Next: correct this, and run the same command again.",
     ]
 
 

@@ -70,6 +70,13 @@ def test_preflight_report_combines_the_errors_and_warnings_of_all_checks():
     assert got["lines"] == ["plan", "warning: a", "warning: b", "warning: c", "warning: d"]
 
 
+@pytest.mark.parametrize(("is_built", "lines"), [(True, []), (False, ["plan"])])
+def test_run_that_changes_a_cluster_shows_the_plan_only_for_new_drives(is_built, lines):
+    found = {**NOTHING, "table": ["plan"], "is_built": is_built}
+    release = specs.defaults()["minio_release"]
+    assert hosts.report(found, NOTHING, release, wants_plan=False)["lines"] == lines
+
+
 def test_preflight_warns_about_a_minio_release_not_tested_with_the_collection():
     (line,) = hosts.report(NOTHING, NOTHING, "RELEASE.X")["lines"]
     assert mentions(line, "warning: ", "not tested with minio_release RELEASE.X")

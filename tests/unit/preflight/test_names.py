@@ -133,7 +133,7 @@ def refusal(tmp_path):
             check=False,
         )
         output = " ".join((done.stdout + done.stderr).split())
-        assert done.returncode != 0 and output.count("[ERROR]") == 1, output
+        assert done.returncode != 0 and output.count("The run failed") == 1, output
         assert not (tmp_path / "connected").exists()
         assert "minio_app_endpoint" not in output and "minio_server_url" not in output
         return output

@@ -1,0 +1,135 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The last lines of a failed run: its cause, and the next command."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from ansible import constants, context
+
+# A line of a task's message that begins with this names the next step. "run NAME.yml" in it becomes
+# the whole command.
+NEXT = "Next: "
+# ansible-core puts this before the errors that no module or `fail` task has worded.
+UNEXPECTED = "Task failed: "
+# The number of lines to keep from the end of a failed command's output.
+TAIL = 8
+
+
+def message(result: Mapping[str, Any], exception: Any = None) -> list[str]:
+    """Return why a task or its items failed. `exception` is all that `no_log` leaves."""
+    if "censored" in result:
+        event, said = getattr(exception, "event", None), "no_log hides the reason"
+        while event:
+            said, event = event.msg, event.chain and event.chain.event
+        return said.splitlines()
+    items = result.get("results") if result.get("msg") == "One or more items failed" else None
+    if items:
+        texts = [tuple(message(item)) for item in items if item.get("failed")]
+        return [line for text in dict.fromkeys(texts) for line in text]
+    msg = result.get("msg") or "no reason was given"
+    words = "\n".join(map(str, msg if isinstance(msg, list) else [msg]))
+    streams = ("stderr", "module_stderr", "stdout", "module_stdout")
+    output = next((str(result[key]).strip() for key in streams if result.get(key)), "")
+    return words.strip().splitlines() + ([] if output in words else output.splitlines()[-TAIL:])
+
+
+def target(result: Any) -> str:
+    """Return the host that a task has connected to."""
+    return str(result.task.delegate_to or result.host.get_name())
+
+
+def connection_error(result: Mapping[str, Any]) -> str:
+    """Return the last line of the error, which has the reason from ssh."""
+    lines = str(result.get("msg") or "no reason was given").strip().splitlines()
+    return (
+        lines[-1].removeprefix(UNEXPECTED).removeprefix("Failed to connect to the host via ssh: ")
+    )
+
+
+@dataclass(frozen=True)
+class Failure:
+    """`host` and `task` are empty where they would add nothing to the message."""
+
+    host: str
+    task: str
+    lines: tuple[str, ...]
+
+
+@dataclass
+class Failures:
+    """Collects the results of failed tasks, by the host that Ansible counts them for."""
+
+    failed: dict[str, list[Failure]] = field(default_factory=dict)
+    # A host of the play can fail because the host that it delegates to is unreachable.
+    unreachable: dict[str, dict[str, str]] = field(default_factory=dict)
+
+    def add_failed(self, result: Any) -> Failure:
+        task = result.task
+        is_worded = task.action.rpartition(".")[2] in ("fail", "assert")
+        is_anywhere = task.delegate_to == "localhost" or (task.run_once and is_worded)
+        failure = Failure(
+            host="" if is_anywhere else result.host.get_name(),
+            task="" if is_worded else task.get_name().rpartition(" : ")[2],
+            lines=tuple(message(result.result, result.exception)),
+        )
+        self.failed.setdefault(result.host.get_name(), []).append(failure)
+        return failure
+
+    def add_unreachable(self, result: Any) -> None:
+        # A loop's items arrive one by one, and then once more as `results`.
+        if result.result.get("unreachable") and "results" not in result.result:
+            errors = self.unreachable.setdefault(result.host.get_name(), {})
+            errors[target(result)] = connection_error(result.result)
+
+    def lines(self, stats: Any) -> list[str]:
+        """Return nothing unless a host has failed. A rescued failure is left out."""
+        hosts: dict[tuple[str, tuple[str, ...]], list[str]] = {}
+        for name, failures in self.failed.items():
+            for one in failures[max(len(failures) - stats.failures.get(name, 0), 0) :]:
+                hosts.setdefault((one.task, one.lines), []).append(one.host)
+        steps = [line for _task, text in hosts for line in text if line.startswith(NEXT)]
+        lines = []
+        for (task, text), names in hosts.items():
+            where = ", ".join(filter(None, sorted(set(names))))
+            heading = f" on {where}" * bool(where) + f' in the task "{task}"' * bool(task)
+            lines += [f"The run failed{heading}:", *(f"  {x}" for x in text if x not in steps)]
+        words = set(re.findall(r"[\w-]+(?:\.[\w-]+)*", " ".join(lines)))
+        away = {
+            name: error
+            for host in stats.dark
+            for name, error in self.unreachable.get(host, {}).items()
+            if name not in words
+        }
+        lines = [f"{name} is unreachable: {error}" for name, error in away.items()] + lines
+        remedy = f"bring {', '.join(away)} back" if away else "correct this"
+        step = steps[0] if steps else f"{NEXT}{remedy}, and run the same command again."
+        options = context.CLIARGS
+        return lines and [*lines, with_command(step, options["args"][0], options["inventory"])]
+
+
+def with_command(step: str, playbook: str, inventories: Sequence[str]) -> str:
+    """Spell out the playbook that a step names, as the user has called this one."""
+
+    def command(named: re.Match[str]) -> str:
+        folder = Path(playbook).parent
+        paths = (folder / "playbooks" / named[0], folder / named[0])
+        found = [path for path in paths if (path.parent / "_begin.yml").exists()]
+        words = ["ansible-playbook", _near(found[0]) if found else f"oracle1.minio.{named[1]}"]
+        if list(inventories) != list(constants.DEFAULT_HOST_LIST):
+            words += [word for source in inventories for word in ("-i", _near(source))]
+        return shlex.join(words)
+
+    return re.sub(r"(?<=run )(\w+)\.yml", command, step)
+
+
+def _near(path: str | Path) -> str:
+    return str(path).removeprefix(os.getcwd() + os.sep)
