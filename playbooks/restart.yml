@@ -1,6 +1,7 @@
 ---
 # Rolling restart. Each node is drained from the load balancers first, and restarts only when the others keep quorum without it.
 #   ansible-playbook playbooks/restart.yml -i inventories/prod
+#     --limit minio2                                           only these hosts
 #     -e minio_server_reboot=true                              reboot the hosts instead
 #     -e minio_server_maintenance_tasks=/path/to/tasks.yml     run these tasks on each drained node, for example OS updates
 - name: Validate the variables and the hosts
@@ -19,6 +20,8 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_server
         tasks_from: restart
+      vars:
+        __minio_server_is_maintenance: true
       tags: [restart]
 
 - name: Put OS updates into effect

@@ -232,7 +232,7 @@ def comparable(parsed: Any, mark: str = MARK) -> str:
 REACHING = sorted(
     name
     # The directives are nginx's own syntax, and are passed unchanged.
-    for name in {*DEFINED, *INVENTORY} - {"minio_lb_directives"}
+    for name in {*DEFINED, *INVENTORY} - {"minio_lb_directives", "minio_server_directives"}
     if name.startswith("minio_") and any(name in names_in(template) for template in TEMPLATES)
 )
 

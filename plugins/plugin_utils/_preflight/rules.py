@@ -103,6 +103,13 @@ TEXTS = (
         r"([a-z0-9][a-z0-9-]*\.)+[a-z][a-z0-9-]*",
         "list full DNS names in lower case, such as s3.example.com, without wildcards",
     ),
+    like(
+        r"minio_server_directives",
+        r"(?![\s\S]*\\\s*\Z)(?!(?:[\s\S]*\n)?\s*"
+        r"((EnvironmentFile|User|Group|ExecStart)\s*=|Environment\s*=.*MINIO_))[\s\S]*",
+        "leave out MINIO_ variables, EnvironmentFile, User, Group, ExecStart and a final "
+        "backslash; use minio_server_settings, minio_server_user and minio_server_group",
+    ),
     like(r"minio_lb_acme_email", r"|[^\s@]+@[\w.-]+", "write one mail address"),
     Rule(
         r"minio_secret_generations",

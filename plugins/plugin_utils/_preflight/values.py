@@ -136,5 +136,7 @@ def shown(value: Any, option: Data) -> str:
         # Keep the value out of the error message: it was meant as a dict, such as a Prometheus
         # configuration entry, and could contain a secret.
         return "a string"
-    text = re.sub(r"//[^/@]*@", "//...@", str(value)) if isinstance(value, str) else value
+    text = value
+    if isinstance(value, str):
+        text = re.sub(r"(MINIO_\w+=).*", r"\1...", re.sub(r"//[^/@]*@", "//...@", value))
     return repr(text if len(str(text)) <= 60 else f"{str(text)[:60]}...")

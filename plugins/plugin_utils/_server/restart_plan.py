@@ -92,6 +92,8 @@ def plan(
     allow_down: bool = False,
     allow_outage: bool = True,
     defer: bool = False,
+    excluded: Collection[str] = (),
+    is_maintenance: bool = False,
 ) -> dict[str, Any]:
     """Plan a cluster restart. Return its steps as `rounds`, and the `problems` that forbid it.
 
@@ -104,6 +106,8 @@ def plan(
     `allow_down`: restart nodes although others are missing.
     `allow_outage`: if false, a restart of all nodes at once is a problem.
     `defer`: only start nodes, and return those that need a restart as `deferred`.
+    `excluded`: the nodes that --limit leaves out, and whose hosts answer.
+    `is_maintenance`: the user has chosen the nodes, so the others need no restart.
     """
     here = [node for node in nodes if (states.get(node) or {}).get("active_state")]
     missing = [node for node in nodes if node not in here]
@@ -132,7 +136,14 @@ def plan(
                 ]
         else:
             rounds = _in_turn(states, here, down, due, len(nodes))
-        if due and missing and not allow_down:
+        # A node cannot take a new binary or shared setting before its peers do.
+        is_alone = not outage and not any(compared(states[node]["reasons"]) for node in due)
+        if is_maintenance and is_alone:
+            missing = [node for node in missing if node not in excluded]
+        if due and missing and is_maintenance and set(missing) <= set(excluded) and not allow_down:
+            why = outage or "a new binary or setting must reach all nodes"
+            problems = [f"{', '.join(due)} cannot restart alone, because {why}; remove --limit"]
+        elif due and missing and not allow_down:
             problems = [
                 f"a restart is due on {', '.join(due)}, but {', '.join(missing)} cannot be seen "
                 "in this play (down, or excluded by --limit); run the playbook for all nodes, "
@@ -145,12 +156,13 @@ def plan(
         # serve requests, drain only this step's nodes.
         item.drained = both if serving - set(both) else item.drained
     alone = [item for item in rounds if item.kind == "alone"]
+    spare = survives - 1 - len(set(missing) - set(excluded))
+    margin = f"survives the loss of {spare} more nodes" if spare >= 0 else "can be lost"
     for number, item in enumerate(alone, start=1):
         item.first = number == 1
         item.text = (
             f"node {item.nodes[0]} restarts, {number} of {len(alone)}, without requests to "
-            f"{', '.join(item.drained)} (drained); meanwhile write quorum survives the loss of "
-            f"{survives - 1 - len(missing)} more nodes"
+            f"{', '.join(item.drained)} (drained); meanwhile write quorum {margin}"
         )
     # Smoke-test the new settings only before the first node's restart. One test is enough, because
     # all nodes get the same environment and binary.

@@ -179,6 +179,8 @@ __minio_architecture: >-
 
 # Directory of the MinIO binaries on the nodes. Each release has its own subdirectory, which allows a rollback.
 __minio_server_install_dir: /opt/minio
+# Directory of the log of writes and deletes on each node.
+__minio_change_log: /var/log/minio-changes
 # State directory of minio-healer, the service that heals objects after an outage. The metrics collector reads the healer's status there.
 __minio_healer_state_dir: /var/lib/minio-healer
 

@@ -73,6 +73,9 @@ minio_server_allow_down: false
 # Whether restart.yml and upgrade.yml may cause downtime by restarting all nodes at once, if a rolling restart is not possible.
 minio_server_allow_outage: false
 
+# Your own systemd directives for minio.service, such as CPUQuota=400%. They follow the role's, in the section [Service].
+minio_server_directives: ""
+
 # Your own task file to run on each node, after it is drained and before it restarts.
 minio_server_maintenance_tasks: ""
 # Whether to reboot each host instead of only restarting MinIO.

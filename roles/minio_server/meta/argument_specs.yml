@@ -85,6 +85,12 @@ argument_specs:
         description: Whether a build fails if GOSUMDB is off, because Go would then not verify the source that it downloads.
         type: bool
         default: true
+      minio_server_directives:
+        description:
+          - Your own systemd directives for C(minio.service), passed on unchanged. They follow the role's, in the section C([Service]).
+            C(systemd-analyze verify) checks them before they are used.
+        type: str
+        default: ""
       minio_server_change_log_mib:
         description:
           - Size limit of each node's log of writes and deletes, in C(/var/log/minio-changes). V(0) turns it off.

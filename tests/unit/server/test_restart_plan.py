@@ -205,6 +205,25 @@ def test_rolling_restart_with_a_node_down_requires_minio_server_allow_down(
     assert not refused or ("minio3" in problems[0] and "minio_server_allow_down" in problems[0])
 
 
+@pytest.mark.parametrize(
+    ("state", "options", "words"),
+    [
+        (node(), {}, "write quorum survives the loss of 0 more nodes"),
+        (node("unit"), {}, "minio2 restarts, 1 of 1"),
+        (SETTING, {}, "must reach all nodes; remove --limit"),
+        (node(LIST), {}, "the volume list changes; remove --limit"),
+        (node(), {"excluded": ["minio1"]}, "but minio3 cannot be seen"),
+        (node(), {"excluded": ["minio1"], "allow_down": True}, "write quorum can be lost"),
+        # A new setting from the manifest needs a restart of all nodes.
+        (node(), {"is_maintenance": False}, "minio1, minio3 cannot be seen"),
+    ],
+)
+def test_maintenance_with_limit_restarts_a_node_unless_its_peers_must_follow(state, options, words):
+    given = {"excluded": ["minio1", "minio3"], "is_maintenance": True, **options}
+    found = plan({"minio2": state}, NODES, {"survives_nodes": 1}, restart_all=True, **given)
+    assert words in (found["problems"] or [found["rounds"][0]["text"]])[0]
+
+
 def test_rollback_does_not_wait_for_a_node_that_still_needs_its_restart():
     """An upgrade is rolled back because the new binary failed to start on minio2.
 

@@ -4,7 +4,6 @@ __minio_server_unit_file: /etc/systemd/system/{{ __minio_server_unit }}
 __minio_server_environment_file: /etc/default/minio
 __minio_server_config_file: /etc/minio/config.yml
 __minio_server_binary: /usr/local/bin/minio
-__minio_server_change_log: /var/log/minio-changes
 __minio_server_account:
   name: "{{ minio_server_user }}"
   group: "{{ minio_server_group }}"
@@ -97,7 +96,7 @@ __minio_server_own:
   # The value 'on' enables inline storage despite MINIO_STORAGE_CLASS_INLINE_BLOCK=0. Only patched
   # builds read this variable, so it can stay set after a rollback to an unpatched build.
   ORACLE1_INLINE_OBJECTS: "{{ 'on' if minio_server_inline_objects is none or minio_server_inline_objects | bool else 'off' }}"
-  ORACLE1_CHANGE_LOG: "{{ __minio_server_change_log }}"
+  ORACLE1_CHANGE_LOG: "{{ __minio_change_log }}"
   ORACLE1_CHANGE_LOG_MIB: "{{ minio_server_change_log_mib | int }}"
   # Without the default, so that a cluster on a pinned build needs no restart for it.
   ORACLE1_SET_ASIDE_DAYS: "{{ none if minio_server_set_aside_days | int == 7 else minio_server_set_aside_days | int }}"
@@ -130,6 +129,7 @@ __minio_server_plan: >-
   added=__minio_server_added | default(none) if __minio_balancers else none, drained=__minio_server_drained,
   restart_all=__minio_server_restart_all | default(false), together=__minio_server_together | default(''),
   allow_down=minio_server_allow_down | bool, defer=__minio_is_frozen,
+  excluded=__minio_nodes | difference(ansible_play_hosts_all + __minio_down), is_maintenance=__minio_server_is_maintenance is defined,
   allow_outage=not __minio_server_restart_all | default(false) or minio_server_allow_outage | bool) }}
 __minio_server_blocked: "{{ __minio_server_state.reasons | oracle1.minio.blocking_changes }}"
 __minio_server_checks: >-
@@ -177,9 +177,11 @@ __minio_server_files:
     mode: "0640"
   - path: "{{ __minio_server_unit_file }}"
     content: "{{ lookup('ansible.builtin.template', 'minio.service.j2') }}"
+    # systemd only warns of a line that it cannot read. It names the line, so a warning from the user's directives on is an error.
     validate: >-
-      sh -c 'd=$(mktemp -d) && cp %s $d/{{ __minio_server_unit }} && systemd-analyze verify $d/{{ __minio_server_unit }};
-      r=$?; rm -r $d; exit $r'
+      sh -c 'd=$(mktemp -d) && u=$d/{{ __minio_server_unit }} && cp %s $u && systemd-analyze verify $u 2>$d/said; r=$?; cat $d/said;
+      n=$(sed -n "/^# minio_server_directives$/=" $u); for l in $(sed -n "s|^$u:\([0-9]*\):.*|\1|p" $d/said); do [ $l -gt ${n:-$l} ] && r=1; done;
+      rm -r $d; exit $r'
 # MinIO's configuration file. The MinIO user must own the file, because the server opens it with O_NOATIME. The systemd unit still makes /etc read-only.
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
@@ -228,7 +230,7 @@ __minio_server_removed:
   - {path: "{{ __minio_server_drive_rules }}", state: absent}
   - {path: "{{ __minio_server_dead_drives_file }}", state: absent}
   - {path: "{{ __minio_server_drive_unit_file }}", state: absent}
-  - {path: "{{ __minio_server_change_log }}", state: absent}
+  - {path: "{{ __minio_change_log }}", state: absent}
   - {path: "{{ __minio_server_unit_file }}", state: absent}
 
 __minio_server_drive_files:
