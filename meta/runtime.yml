@@ -27,6 +27,7 @@ action_groups:
     - service_account
     - site_replication
     - standby
+    - status
     - tier
     - user
     - verify

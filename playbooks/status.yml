@@ -1,8 +1,8 @@
 ---
-# Show healing progress, replication lag and remote tiers. Fails while objects have reduced redundancy.
+# Show health, space, repairs, backup, replication, certificates and alerts on one screen. Fails while objects have reduced redundancy.
 #   ansible-playbook playbooks/status.yml -i inventories/prod
-- name: Show healing and replication
-  hosts: minio_server
+- name: Show the status
+  hosts: minio_server:minio_lb
   strategy: linear
   gather_facts: false
   become: false

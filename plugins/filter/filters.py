@@ -30,6 +30,7 @@ FILTERS = {
     "bcrypt": "plugin_utils._monitoring.prometheus.bcrypt_hash",
     "blocking_changes": "plugin_utils._server.restart_plan.blocking",
     "by_family": "plugin_utils._network.addresses.by_family",
+    "change_table": "module_utils._node.change_log.table",
     "client_addresses": "plugin_utils._network.addresses.client_addresses",
     "client_files": "plugin_utils._manifest.client_files.folder",
     "drive_content": "plugin_utils._topology.replacement.check_content",

@@ -202,6 +202,8 @@ services:
     - C(faults) says what is wrong with each unit of O(services) that is not running and enabled.
     - C(backup_host) is that host's name as recorded here, and C(backup_timer) the fault of this
       host's backup timer. Either can be an empty string.
+    - C(backup) has the time at which this host's newest backup was C(created), or 0, and whether
+      the last attempt has C(failed).
   returned: with O(services)
   type: dict
   version_added: 1.5.0

@@ -39,7 +39,7 @@ HEALTHY = {
     ),
     "Redundancy reduced for": "green 0 s",
     "Capacity used": r"green \d(\.\d+)?%",
-    "Days until full": "green never",
+    "Days until full": "green too early",
     "Versions": "green 1",
     "5xx responses": "green 0%",
     "Time to first byte, p99": r"green [\d.]+ ms",

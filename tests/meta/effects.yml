@@ -122,6 +122,7 @@ deploy minio_server:
   - [minio_tls_source, none, *environment, 'MINIO_VOLUMES=http://']
   - [minio_server_user, storage, &unit /etc/systemd/system/minio.service, User=storage]
   - [minio_server_group, storage, *unit, Group=storage]
+  - [minio_server_directives, CPUQuota=400%, *unit, "CPUQuota=400% ... [Service] ... ORACLE1_UNIT_REVISION"]
   - [minio_server_manage_hosts_file, true, /etc/hosts, 192.0.2.12 minio2]
   - [minio_server_tuning, false, host.sysctl, not vm.swappiness]
   - [minio_server_auto_heal, false, &healer /etc/minio/healer.json, '"repair": false']
@@ -259,6 +260,7 @@ report minio_report:
 diagnose minio_report:
   - [minio_diagnose_path, own.tar.gz, diagnosis_archive.path, $PWD/own.tar.gz]
   - [minio_diagnose_hours, 6, diagnosis_info.hours, 6]
+  - [minio_diagnose_object, reports/a, change_log_info.object, reports/a]
   - [minio_diagnose_fail, true, failure, an earlier step failed]
 
 rotate_credentials minio_operations:

@@ -15,6 +15,8 @@ from tests.meta.repository import agree
 ROWS = [row for group in repository.load("docs/coverage.yml") for row in group["rows"]]
 # The internal modules, which docs/coverage.yml does not list.
 OF_HOSTS = {
+    "change_log_info",
+    "status",
     "diagnosis_info",
     "diagnosis_archive",
     "heal_bucket_settings",

@@ -33,6 +33,7 @@ OWN_EXITS = {
     "prometheus_token": "writes a file, and calls no server",
     "report": "queries Prometheus, and writes a page",
     "diagnosis_info": "reads a host",
+    "change_log_info": "reads a host",
     "diagnosis_archive": "makes a file on the controller",
     "release": "makes a file on the controller",
     "lb_drain": "writes files on a balancer",
@@ -43,6 +44,7 @@ OWN_EXITS = {
     "redundancy_info": "queries one node",
     "heal_bucket_settings": "queries each node, from a node",
     "verify": "checks a whole cluster",
+    "status": "describes a whole cluster",
 }
 
 # The files that implement the `host` module.
@@ -50,6 +52,7 @@ OF_HOST = {"converge", "files", "sysctl"}
 
 # Modules that run on nodes. They may use only Python 3.9's standard library.
 ON_NODES = {
+    "change_log_info",
     "diagnosis_info",
     "drive_speed",
     "heal_bucket_settings",

@@ -1,39 +1,68 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The guide's command searches the change log."""
+"""The guide's command shows who has changed an object, from the logs of all nodes."""
 
 from __future__ import annotations
 
 import json
 import re
 import shlex
-import subprocess
 from pathlib import Path
 
+from ansible_collections.oracle1.minio.plugins.module_utils._node import change_log
 from tests.support import ROOT
+from tests.support.collection.playbooks import on_nodes
 from tests.support.nodes import Nodes
 from tests.support.s3 import must
 from tests.support.waiting import until
 
 
-def test_guides_command_finds_the_changes_of_one_object(tmp_path: Path) -> None:
+def test_guides_command_ends_green_with_one_sorted_table(tmp_path: Path) -> None:
     (folder := tmp_path / "changes").mkdir()
     settings = {"ORACLE1_CHANGE_LOG": str(folder), "ORACLE1_CHANGE_LOG_MIB": "6"}
-    with Nodes(tmp_path, environment=settings) as nodes:
+    guide = (ROOT / "docs/security.md").read_text()
+    command = shlex.split(re.findall(r"^ +ansible-playbook .*diagnose_object.*", guide, re.M)[0])
+    with Nodes(tmp_path, environment=settings, own_addresses=True) as nodes:
         must(nodes.put(1, "/reports", b""))
-        for key in ("q1.pdf", "q1.pdf.bak"):
+        for key in ("q1.pdf", "q1.pdf.bak", "q1.pdf"):
             must(nodes.put(1, f"/reports/{key}", b"x"))
             must(nodes.delete(1, f"/reports/{key}"))
         until(
             "the entries",
-            lambda: sum(file.read_text().count("q1.pdf") for file in folder.iterdir()) >= 4,
+            lambda: sum(file.read_text().count("q1.pdf") for file in folder.iterdir()) >= 6,
         )
-    guide = (ROOT / "docs/security.md").read_text()
-    command = shlex.split(re.findall(r"^ +ansible minio_server .*minio-changes.*", guide, re.M)[0])
-    search = shlex.split(command[-1].replace("/var/log/minio-changes", str(folder)))
-    found = subprocess.run(search, capture_output=True, text=True, check=True).stdout.splitlines()
-    assert sorted(json.loads(line)["event"] for line in found) == [
-        "ObjectCreated:Put",
-        "ObjectRemoved:Delete",
+        # The nodes of this test share a folder, so only the first one is given it.
+        place = f"{{{{ '{folder}' if inventory_hostname == '127.0.0.1' else '/none' }}}}"
+        extra = json.dumps({"__minio_change_log": place})
+        done = on_nodes(nodes, "diagnose", *command[-2:], "-e", extra, unreachable=[3])
+    assert done.returncode == 0, done.stdout
+    assert re.findall(r"Z +(\S+) .* (\S+)\n", done.stdout) == 2 * [
+        ("ObjectCreated:Put", "reports/q1.pdf"),
+        ("ObjectRemoved:Delete", "reports/q1.pdf"),
     ]
+    assert "Not searched: 127.0.0.2 has no change log." in done.stdout
+    assert "Not searched: 127.0.0.3 is unreachable." in done.stdout
+
+
+def test_search_includes_wholesale_deletes_and_survives_odd_lines(tmp_path: Path) -> None:
+    odd = 'b/d/"é\x1b[2J\n'
+    changes = [
+        ("ObjectRemoved:Prefix", "b/d/"),
+        ("ObjectRemoved:Prefix", "b/other/"),
+        ("BucketRemoved", "b/"),
+        ("BucketRemoved", "bb/"),
+        ("ObjectRemoved:Delete", odd),
+        *[("ObjectCreated:Put", "b/many")] * 150,
+    ]
+    entries = [{"time": f"{n:03}", "event": e, "object": o} for n, (e, o) in enumerate(changes)]
+    lines = [json.dumps(one, ensure_ascii=False, separators=(",", ":")) for one in entries]
+    (tmp_path / "deletes.log.1").write_text("\n".join([*lines, lines[0][:-3]]))
+
+    def table(path: str) -> list[str]:
+        return change_log.table({"a": {"changes": change_log.search(tmp_path, path)}}, path)
+
+    assert [line[:3] for line in table(odd)[1:]] == ["000", "002", "004"]
+    assert table("b/d/") == table(odd) and all(line.isprintable() for line in table(odd))
+    assert table("b")[-1].startswith("54 older entries") and table("b")[-2].startswith("154")
+    assert "end its name with a slash" in table("c/d")[0]

@@ -139,4 +139,4 @@ def test_heal_playbook_repairs_objects_and_reports_those_it_cannot_check(tmp_pat
         assert found["not_checked"].get("hidden_objects") == (None if is_patched else ["data/a/b"])
         status = play(server, "status")
         assert status.returncode == 0, status.stdout
-        assert ("No repair is pending" if is_patched else "not tracked") in status.stdout
+        assert ("none pending" if is_patched else "not tracked") in status.stdout

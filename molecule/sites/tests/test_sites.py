@@ -109,9 +109,7 @@ def sites(tmp_path_factory) -> dict[str, Site]:
 
 
 def apart(site: Site) -> dict:
-    return site.play("status").result("Read the status of healing, replication and tiers")["info"][
-        "replication"
-    ]
+    return site.play("status").result("Read the state of the cluster")["info"]["replication"]
 
 
 def read(site: Site, key: str) -> bytes:

@@ -13,6 +13,8 @@ from .._api import prometheus_token
 from .._api.client import Client
 from .._api.errors import Rejected
 
+# Seconds after which a backlog gets a warning.
+LATE = 900
 SAMPLE = re.compile(
     r'^minio_node_replication_backlog_(\w+)\{bucket="([^"]+)".* (\S+)$', re.MULTILINE
 )

@@ -77,6 +77,20 @@ def _usable(drives: list[dict[str, Any]], sets: list[dict[str, Any]], what: str)
     return result
 
 
+def space(info: Mapping[str, Any], pool: int) -> tuple[int, int]:
+    """Return a pool's usable and free bytes. The smallest and the fullest drive limit a set."""
+    total = free = 0
+    for item in (item for item in info["sets"] if item["pool"] == pool):
+        drives = [
+            drive
+            for drive in info["drives"]
+            if (drive["pool"], drive["set"]) == (pool, item["set"]) and drive["total"]
+        ]
+        total += item["data"] * min((drive["total"] for drive in drives), default=0)
+        free += item["data"] * min((drive["available"] for drive in drives), default=0)
+    return total, free
+
+
 def _count(info: Mapping[str, Any], name: str) -> int:
     return (info.get(name) or {}).get("count") or 0
 

@@ -19,9 +19,6 @@ from . import backlog
 from .verify import check
 from .versions import concurrently
 
-# Seconds after which a backlog gets a warning.
-LATE = 900
-
 
 def checks(client: Client, info: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return a check for each kind of remote that the cluster has."""
@@ -83,7 +80,7 @@ def _replication(client: Client) -> tuple[list[str], str]:
     # One is enough: each further check of an unreachable target takes many seconds.
     if refused := next(filter(None, concurrently(refusal, buckets)), ""):
         return [f"{refused}. Check the target and its account", lag], ""
-    late = "WARNING: " if any(item["age"] > LATE for item in counted) else ""
+    late = "WARNING: " if any(item["age"] > backlog.LATE for item in counted) else ""
     return [], f"the targets of {len(buckets)} buckets answer; {late}{lag}"
 
 

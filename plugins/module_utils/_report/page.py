@@ -34,6 +34,7 @@ LOAD = (
     ("minio-errors", "4xx by API"),
 )
 NODES = (("minio-nodes", "CPU"), ("minio-nodes", "Latency of storage calls"))
+URGENT = ("critical", "page")
 STATE = {"red": "bad", "orange": "warn", "green": "good"}
 
 
@@ -94,10 +95,10 @@ def _legend(template: str, labels: Mapping[str, str]) -> str:
     return filled.strip() or "value"
 
 
-def severity(panel: panels.Panel, value: float) -> str:
-    """Rate a value as good, warn or bad by the panel's thresholds, or "" if it has none."""
-    colour = "green" if panel.steps else ""
-    for limit, name in panel.steps:
+def severity(steps: panels.Steps, value: float) -> str:
+    """Rate a value as good, warn or bad by a panel's thresholds, or "" if it has none."""
+    colour = "green" if steps else ""
+    for limit, name in steps:
         if limit is None or value >= limit:
             colour = name
     return STATE.get(colour, "")
@@ -116,7 +117,7 @@ def tiles(measured: Measured) -> tuple[str, list[str]]:
         if values:
             number = charts.number(values[0], panel.unit)
             text = said = panel.names.get(f"{values[0]:g}", number)
-            state = severity(panel, values[0])
+            state = severity(panel.steps, values[0])
         if state != "good":
             problems.append(f"{panel.title}: {said}. {panel.advice}")
         content = f"<span>{escape(panel.title)}</span><b>{escape(text)}</b>"
@@ -158,14 +159,19 @@ def capacity(measured: Measured) -> str:
     return element("div", drawn + charts.bars("Largest buckets", "bytes", largest), class_="pair")
 
 
-def alerts(measured: Measured) -> str:
-    """Render the table of firing alerts."""
+def firing(measured: Measured) -> list[tuple[str, str, str]]:
+    """Return the severity, name, and node or bucket of each firing alert."""
     rows = []
     for labels, _value in measured.now('ALERTS@all{alertstate="firing",severity!~"none|info"}'):
         where = labels.get("node") or labels.get("bucket", "")
         rows.append((labels.get("severity", ""), labels.get("alertname", ""), where))
-    rows.sort()
-    classes = ["bad" if row[0] in ("critical", "page") else "warn" for row in rows]
+    return sorted(rows)
+
+
+def alerts(measured: Measured) -> str:
+    """Render the table of firing alerts."""
+    rows = firing(measured)
+    classes = ["bad" if row[0] in URGENT else "warn" for row in rows]
     none = "Unknown: no data from Prometheus." if measured.silent else "No alert fires."
     return charts.table(("Severity", "Alert", "Where"), rows, none, classes)
 

@@ -174,12 +174,15 @@ FREE, TOTAL = (
 # PromQL for the fraction of the capacity that is free. The forecast uses this fraction instead of
 # the free bytes, which also drop while a node is down.
 LEFT = f"({FREE} / {TOTAL})"
-# Query for the days until the cluster is full. With less than an hour of history, it returns the
-# maximum of 3650.
-DAYS = (
-    f"(clamp_max({LEFT} / clamp_min(-deriv({LEFT}[6h:]), 1e-15) / 86400, 3650) "
-    f"and {FREE} offset 1h) or {FREE} * 0 + 3650"
+# Query for the days until the cluster is full, up to NEVER. It is empty with less than an hour of
+# history, for which the tiles show a value of their own.
+NEVER = 3650
+FORECAST = (
+    f"clamp_max({LEFT} / clamp_min(-deriv({LEFT}[6h:]), 1e-15) / 86400, {NEVER}) "
+    f"and {FREE} offset 1h"
 )
+DAYS = f"({FORECAST}) or {FREE} * 0 + {NEVER + 1}"
+DAY_NAMES = {str(NEVER): "never", str(NEVER + 1): "too early"}
 ERRORS = (
     "(sum(rate(minio_s3_requests_5xx_errors_total@node[rate])) or vector(0)) / "
     "clamp_min(sum(rate(minio_s3_requests_total@node[rate])), 1e-9)"
@@ -317,7 +320,7 @@ OVERVIEW = Board(
                 steps=DAYS_LEFT,
                 says="Days until the cluster is full, forecast from the growth in the last six "
                 "hours.",
-                names={"3650": "never"},
+                names=DAY_NAMES,
                 advice='Plan for more capacity now. "MinIO: capacity and usage" shows which '
                 "buckets grow.",
             ),
@@ -406,7 +409,7 @@ CAPACITY = Board(
                 steps=DAYS_LEFT,
                 says="Days until the cluster is full, forecast from the growth in the last six "
                 "hours.",
-                names={"3650": "never"},
+                names=DAY_NAMES,
                 advice='Plan for more capacity now. The panel "Growth per day" shows which '
                 "buckets grow.",
             ),

@@ -35,6 +35,7 @@ class Prometheus:
     password: str = ""
     ca: str | None = None
     proxy_command: str | None = None
+    timeout: float = 30
 
     def ask(self, path: str, **parameters: Any) -> Any:
         """Send an API request, and return the response's `data` or raise PrometheusError."""
@@ -42,8 +43,8 @@ class Prometheus:
         trust = (
             {"ca_certs": self.ca, "cert_reqs": "CERT_REQUIRED"} if parts.scheme == "https" else {}
         )
-        pool = pools(self.proxy_command, send_timeout=30)[parts.scheme](
-            parts.hostname, parts.port, timeout=30, **trust
+        pool = pools(self.proxy_command, send_timeout=self.timeout)[parts.scheme](
+            parts.hostname, parts.port, timeout=self.timeout, **trust
         )
         account = base64.b64encode(f"{self.user}:{self.password}".encode()).decode()
         try:

@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.progress import size
+from ansible_collections.oracle1.minio.plugins.module_utils._operations.cluster_info import space
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.pool import (
     STOPPED,
     recommission,
@@ -35,9 +36,9 @@ def summary(info: Facts, freed: Mapping[str, Sequence[str]] | None = None) -> li
     `freed`: the drives of a pool that was just removed, by host.
     """
     pools = info["pools"] or [{"index": 0, "state": "serving"}]
-    spaces = {pool["index"]: _space(info, pool["index"]) for pool in pools}
+    spaces = {pool["index"]: space(info, pool["index"]) for pool in pools}
     serving = [spaces[pool["index"]] for pool in pools if pool["state"] == "serving"]
-    total, free = (sum(space[part] for space in serving) for part in (0, 1))
+    total, free = (sum(one[part] for one in serving) for part in (0, 1))
     lines = [f"Capacity: {_usage(total, free)}, EC:{info['backend']['standard_parity']}"]
     lines += [
         f"Capacity: {describe(info, pool['index'])}: {_usage(*spaces[pool['index']])}"
@@ -48,27 +49,13 @@ def summary(info: Facts, freed: Mapping[str, Sequence[str]] | None = None) -> li
     steps = [step for pool in pools if (step := _unfinished(pool))]
     if _is_full(total, free):
         steps.append(f"the cluster is over {FULL:.0%} full; add a pool with expand.yml")
-    elif not steps and any(_is_full(*space) for space in serving):
+    elif not steps and any(_is_full(*one) for one in serving):
         steps.append(
             "new objects go to the pools with room. To spread the old ones too, run rebalance.yml"
         )
     if freed:
         steps.append(_reuse(info, freed))
     return lines + [f"Next: {step}." for step in steps or ["nothing is left to do"]]
-
-
-def _space(info: Facts, pool: int) -> tuple[int, int]:
-    """Return a pool's usable and free bytes. The smallest and the fullest drive limit a set."""
-    total = free = 0
-    for item in (item for item in info["sets"] if item["pool"] == pool):
-        drives = [
-            drive
-            for drive in info["drives"]
-            if (drive["pool"], drive["set"]) == (pool, item["set"]) and drive["total"]
-        ]
-        total += item["data"] * min((drive["total"] for drive in drives), default=0)
-        free += item["data"] * min((drive["available"] for drive in drives), default=0)
-    return total, free
 
 
 def _is_full(total: int, free: int) -> bool:

@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Healing, upgrades, new drives, nodes and pools of a running cluster
     description:
-      - Shows the status of healing and replication. The other entry points (C(tasks_from)) perform the operations. The playbooks of the
+      - Shows the cluster's status on one screen. The other entry points (C(tasks_from)) perform the operations. The playbooks of the
         same names call them after preflight and before verification.
       - Each operation reports the affected node or pool and the remaining fault tolerance, and supports check mode.
     options:

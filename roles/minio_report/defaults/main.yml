@@ -26,6 +26,9 @@ minio_diagnose_path: "{{ inventory_dir }}/.reports/{{ minio_cluster_name }}-diag
 # Hours of logs to collect.
 minio_diagnose_hours: 24
 
+# Instead of the support bundle, show who has written and deleted this BUCKET/KEY, BUCKET/PREFIX/ or BUCKET.
+minio_diagnose_object: ""
+
 # Whether diagnose.yml fails after writing the support bundle. In an AWX workflow it always fails,
 # because AWX would otherwise report success for a workflow whose earlier step failed.
 minio_diagnose_fail: false

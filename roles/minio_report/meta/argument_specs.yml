@@ -41,6 +41,10 @@ argument_specs:
         description: Hours of systemd journal to include in the diagnostic archive.
         type: int
         default: 24
+      minio_diagnose_object:
+        description: Instead of the archive, show who has written and deleted this V(BUCKET/KEY), V(BUCKET/PREFIX/) or V(BUCKET).
+        type: str
+        default: ""
       minio_diagnose_fail:
         description: Whether C(diagnose.yml) fails after it has written the archive. In an AWX workflow it always fails, because it follows a failed step.
         type: bool
@@ -57,6 +61,14 @@ argument_specs:
   diagnose:
     short_description: Collect logs and configuration of all hosts in one archive
     description: Call it with C(include_role) and the option C(tasks_from).
+
+  changes:
+    short_description: Internal. Show who has written and deleted an object
+    description: The playbook C(diagnose.yml) calls it if C(minio_diagnose_object) is set.
+
+  status:
+    short_description: Internal. Show the cluster's status on one screen
+    description: The role P(oracle1.minio.minio_operations#role) calls it.
 
   redundancy:
     short_description: Internal. Check each node for objects with reduced redundancy

@@ -13,6 +13,7 @@ from pathlib import Path
 import yaml
 
 from tests.support import ROOT
+from tests.support.network import free_port
 
 MASTER = "a master secret of these tests alone, long enough"
 
@@ -54,3 +55,40 @@ def play(tmp_path, tasks, server, *options, environment=None, **variables):
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout + done.stderr
+
+
+def on_nodes(nodes, playbook, *options, unreachable=()):
+    """Run a playbook with this machine as the host of each node. They need `own_addresses`."""
+    endpoint = nodes.endpoint()
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    away = {"ansible_host": "127.0.0.1", "ansible_port": free_port()}
+    hosts = {
+        f"127.0.0.{n}": {
+            **(away if n in unreachable else here),
+            "minio_server_api_port": int(nodes.address(n).rpartition(":")[2]),
+        }
+        for n in nodes.all
+    }
+    group = {
+        "hosts": hosts,
+        "vars": {
+            "ansible_become": False,
+            "minio_master_secret": MASTER,
+            "minio_tls_source": "none",
+            "minio_server_drives": [{"path": "/mnt/drive1"}],
+            "minio_api_endpoint": endpoint.url,
+            "minio_api_access_key": endpoint.access_key,
+            "minio_api_secret_key": endpoint.secret_key,
+        },
+    }
+    inventory = nodes.directory / "hosts.yml"
+    inventory.write_text(yaml.safe_dump({"minio_server": group}))
+    program = Path(sys.executable).with_name("ansible-playbook")
+    return subprocess.run(
+        [program, f"playbooks/{playbook}.yml", "-i", inventory, *options],
+        cwd=ROOT,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )

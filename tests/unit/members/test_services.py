@@ -19,7 +19,7 @@ def probe(tmp_path, monkeypatch):
 
     def probe(watchdog=RUNS, timer=ABSENT, recorded=""):
         (tmp_path / "host").write_text(f"{recorded}\n")
-        shown = f"{watchdog}\n\n{timer}\n"
+        shown = f"{watchdog}\n\n{timer}\n\n{ABSENT}\n"
         return {"services": services.state(lambda _argv: shown, ["minio-watchdog.service"])}
 
     return probe

@@ -9,7 +9,7 @@ __minio_awx_templates:
   - {name: Preflight, playbook: preflight, about: Validate variables and hosts. Changes nothing.}
   - {name: Configure, playbook: configure, about: "Buckets, policies and accounts from the manifest."}
   - {name: Verify, playbook: verify, about: "Check every node, then write an object and read it back."}
-  - {name: Status, playbook: status, about: Show the status of healing and replication.}
+  - {name: Status, playbook: status, about: "Show health, space, repairs and alerts on one screen."}
   - {name: Report, playbook: report, about: Write an HTML report about the cluster.}
   - {name: Drift, playbook: drift, about: Report configuration drift. Changes nothing., type: check}
   - {name: Backup, playbook: backup, about: "Back up identities and settings, encrypted."}

@@ -1,0 +1,46 @@
+---
+- name: status | Check this host's certificate and services
+  oracle1.minio.endpoint_info:
+    url: "{{ __minio_report_probe_url }}"
+    ca_path: "{{ __minio_ca_file if __minio_report_probe_url is match('https') else omit }}"
+    services: "{{ __minio_report_units }}"
+    acme: "{{ __minio_report_acme or omit }}"
+  register: __minio_report_probe
+  become: true
+  # The screen names an unreachable host.
+  ignore_unreachable: true
+  any_errors_fatal: false
+
+- name: status | Check the nodes for pending repairs
+  ansible.builtin.import_tasks: redundancy.yml
+  when: __minio_report_probe is not unreachable
+
+- name: status | Read the state of the cluster
+  oracle1.minio.status:
+    retries: 1
+    cluster: "{{ minio_cluster_name }}"
+    nodes: "{{ __minio_nodes }}"
+    probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__minio_report_probe'))) }}"
+    repairs: "{{ __minio_report_repairs }}"
+    prometheus_url: "{{ __minio_report_prometheus_url }}"
+    prometheus_user: "{{ minio_prometheus_web_user }}"
+    prometheus_password: "{{ minio_prometheus_web_password }}"
+  register: __minio_status
+  module_defaults:
+    group/oracle1.minio.minio: "{{ __minio_api }}"
+  delegate_to: localhost
+  run_once: true
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+
+- name: status | Show the status
+  ansible.builtin.debug:
+    msg: "{{ __minio_status.lines }}"
+  run_once: true
+
+- name: status | Fail if objects have reduced redundancy
+  ansible.builtin.fail:
+    msg: "{{ __minio_status.failure }}"
+  run_once: true
+  when: __minio_status.failure | length > 0
