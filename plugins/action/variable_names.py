@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fails if a variable's name is misspelt. It runs on the controller, and connects to no host."""
+"""Fails if a variable or tag is misspelt. It runs on the controller, and connects to no host."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import tags
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.names import problems
 
 # Other hosts of the inventory, such as those of applications, may have any variable.
@@ -19,6 +20,8 @@ GROUPS = (
     "minio_exporters",
     "minio_decommissioned",
 )
+# The variable in which the role minio_cluster registers this task.
+RESULT = "__minio_names"
 ADVICE = (
     "If a variable is your own, rename it, for example to my_minio_NAME. Ours are listed in "
     "docs/reference/variables.md, and the renamed and removed ones in the changelog."
@@ -36,6 +39,12 @@ class ActionModule(ActionBase):
         groups, hostvars = variables["groups"], variables["hostvars"]
         members = [host for group in GROUPS for host in groups.get(group, [])]
         hosts = {host: set(hostvars[host]) for host in {*members, *variables["ansible_play_hosts"]}}
+        # Reading the playbook again takes time, so only the run's first task checks the tags.
+        if all(RESULT not in names for names in (*hosts.values(), hostvars["localhost"])):
+            run, skip = variables["ansible_run_tags"], variables["ansible_skip_tags"]
+            hooked = any(tags.HOOKS & names for names in hosts.values())
+            if refusal := tags.refusal(run, skip, hooked, self._task):
+                return {**result, "failed": True, "msg": refusal}
         # hostvars lacks the variables of the play and of the role, which hold for all hosts.
         shared = variables.keys() - set(hostvars[variables["inventory_hostname"]])
         found = problems(

@@ -189,3 +189,45 @@ def test_typo_in_a_survey_is_refused_without_its_value(refusal, tmp_path):
 def test_value_that_ansible_would_cut_at_a_space_is_refused(refusal):
     output = refusal("playbooks/rewind.yml", "-e", "minio_rewind_prefix=annual reports/")
     assert "-e has text that is no NAME=VALUE pair" in output
+
+
+@pytest.mark.parametrize(
+    ("command", "words"),
+    [
+        (
+            "site.yml --tags=nginx",
+            "No task of site.yml matches --tags 'nginx'. Use one of backup, client, configure, grafana, lb,",
+        ),
+        *(
+            pytest.param(*case, marks=pytest.mark.nightly)
+            for case in (
+                ("oracle1.minio.deploy --tags=lb,configure", "matches --tags 'configure'. Use"),
+                (
+                    "playbooks/configure.yml --skip-tags=lb,nginx",
+                    "matches --skip-tags 'nginx'. Use",
+                ),
+                ("playbooks/rewind.yml --tags=", "matches --tags ''. Leave the option out."),
+                ("playbooks/restart.yml --tags=own -e minio_server_maintenance_tasks=a", "'own'"),
+            )
+        ),
+    ],
+)
+def test_unknown_tag_is_refused_with_the_tags_of_the_playbook(refusal, command, words):
+    assert words in refusal(*command.split())
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(
+    "command",
+    [
+        "playbooks/configure.yml --tags=configure,untagged, --skip-tags=",
+        "playbooks/restart.yml --tags=restart,own --skip-tags=other -e minio_server_maintenance_tasks=a",
+        "{own} --tags=own",
+        "playbooks/configure.yml {own} --tags=own",
+    ],
+)
+def test_tags_of_the_users_own_tasks_pass(refusal, tmp_path, command):
+    """The misspelt variable ends the run after the check of the tags."""
+    own = tmp_path / "site.yml"
+    own.write_text("- import_playbook: oracle1.minio.configure\n")
+    assert TYPO in refusal(*command.format(own=own).split(), "-e", "minio_rewind_kye=a")
