@@ -626,6 +626,28 @@ def test_public_certificate_alerts_only_if_its_renewal_is_overdue(
     check_firing("MinioCertificateExpiryCritical", series, critical, tmp_path)
 
 
+ONLINE_DRIVE, SAME_PROCESS, RESTARTED = "1+0x80", "1+0x80", "1+0x15 240+0x64"
+
+
+@pytest.mark.parametrize(
+    ("errors", "health", "started", "fires"),
+    [
+        pytest.param("3+0x72", ONLINE_DRIVE, SAME_PROCESS, True, id="kept"),
+        pytest.param("3+0x7 0+0x64", ONLINE_DRIVE, RESTARTED, True, id="kept, and restarted"),
+        pytest.param("3+0x7 0+0x64", ONLINE_DRIVE, SAME_PROCESS, False, id="replaced"),
+        pytest.param("3+0x7 0+0x64", "1+0x15 2 1+0x63", RESTARTED, False, id="replaced, restarted"),
+        pytest.param("3+0x7 0+0x7 1+0x56", ONLINE_DRIVE, SAME_PROCESS, True, id="new drive fails"),
+    ],
+)
+def test_drive_errors_do_not_count_against_a_new_drive(errors, health, started, fires, tmp_path):
+    series = {
+        "minio_node_drive_errors_ioerror" + c("minio-node", **DRIVE): f"0+0x7 {errors}",
+        drive_health("minio1"): health,
+        "minio_process_start_time_seconds" + node(): started,
+    }
+    check_firing("MinioDriveErrors", series, fires, tmp_path)
+
+
 OLD, FRESH = f"{-2 * DAY}+0x8 stale", "1+0x8 stale"
 
 
