@@ -52,11 +52,12 @@ from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift, folders
 
 # The two names under which a task can call the module `apply`, which manages buckets and users. The
 # drift report lists that module's changes under "cluster" instead of a host name.
 CLUSTER = ("oracle1.minio.apply", "apply")
+FILES = {"drift.json", "drift.md"}
 
 
 class CallbackModule(CallbackBase):
@@ -119,11 +120,14 @@ class CallbackModule(CallbackBase):
         report = drift.document(self._findings, self._playbook, self._began, time.time())
         directory, text = Path(self.get_option("directory")), drift.markdown(report)
         _save(directory, report, text)
+        # Even the default folder can be one of the user's, with other files.
+        if directory.resolve() == Path.cwd() / "drift" and set(os.listdir(directory)) == FILES:
+            folders.ignored_folder(directory)
         if self._inventory:
             # Ignore a permission error: this user might have no write access to the inventory
             # directory.
             with contextlib.suppress(PermissionError):
-                _save(Path(self._inventory) / ".reports", report, text)
+                _save(folders.ignored_folder(Path(self._inventory, folders.REPORTS)), report, text)
         metrics = Path(self.get_option("metrics_dir"))
         if metrics.is_dir():
             _write(metrics / "oracle1_minio_drift.prom", drift.metrics(report))

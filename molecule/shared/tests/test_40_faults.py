@@ -115,10 +115,7 @@ def diagnosed(outage):
 
 
 def test_diagnose_playbook_changes_nothing_on_any_host(diagnosed):
-    assert {name.rpartition(" | ")[2] for name in diagnosed[0].changed()} <= {
-        "Create the archive",
-        "Create the archive's directory",
-    }
+    assert {name.rpartition(" | ")[2] for name in diagnosed[0].changed()} <= {"Create the archive"}
 
 
 def test_diagnose_playbook_names_the_stopped_node(diagnosed):

@@ -24,17 +24,6 @@
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: diagnose | Create the archive's directory
-  ansible.builtin.file:
-    path: "{{ minio_diagnose_path | expanduser | realpath | dirname }}"
-    state: directory
-    mode: "0750"
-  delegate_to: localhost
-  run_once: true
-  vars:
-    ansible_become: false
-    ansible_python_interpreter: "{{ ansible_playbook_python }}"
-
 - name: diagnose | Create the archive
   oracle1.minio.diagnosis_archive:
     path: "{{ minio_diagnose_path | expanduser | realpath }}"

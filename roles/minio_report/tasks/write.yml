@@ -1,15 +1,4 @@
 ---
-- name: write | Create the report's directory
-  ansible.builtin.file:
-    path: "{{ minio_report_path | expanduser | realpath | dirname }}"
-    state: directory
-    mode: "0750"
-  delegate_to: localhost
-  run_once: true
-  vars:
-    ansible_become: false
-    ansible_python_interpreter: "{{ ansible_playbook_python }}"
-
 - name: write | Write the report
   oracle1.minio.report:
     path: "{{ minio_report_path | expanduser | realpath }}"
