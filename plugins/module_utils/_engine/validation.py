@@ -54,6 +54,8 @@ def checked(
     for name, option in _given(spec, written):
         try:
             located(name, _present, found[name], option)
+            if name == "id" and len(str(found[name])) > MAX_NAME:
+                raise NotPossible(f"id has {len(str(found[name])):,} characters: use a short one")
             # The id of a rule can be empty: other clients write rules without one.
             if name == key or (option.get("required") and name != "id"):
                 located(name, _named, found[name], option)

@@ -18,6 +18,7 @@ from typing import Any
 
 from .._api.errors import NotPossible
 from .._engine.model import Wanted
+from .._engine.validation import MAX_NAME
 from .._resources.generated import policy_name
 
 OPTION = "buckets"
@@ -121,7 +122,7 @@ def _grant(place: str, level: Any) -> Grant:
         problem = f"{level!r} is not an access level: use one of {', '.join(LEVELS)}"
     else:
         return Grant(bucket, "".join(f"{folder}/" for folder in folders), level)
-    raise NotPossible(f"{OPTION}: {place!r}: {problem}")
+    raise NotPossible(f"{OPTION}: {place[:MAX_NAME]!r}: {problem}")
 
 
 def document(grants: Sequence[Grant], folder_keys: bool = True) -> dict[str, Any]:

@@ -15,6 +15,8 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from .._engine.validation import MAX_NAME
+
 
 def mistakes(spec: Mapping[str, Any], entry: Mapping[str, Any]) -> Iterator[str]:
     """Yield the errors of an entry whose structure `validation.understood` has accepted."""
@@ -22,7 +24,7 @@ def mistakes(spec: Mapping[str, Any], entry: Mapping[str, Any]) -> Iterator[str]
     unknown = [str(key) for key in entry if key not in spec and key not in aliases]
     for key in unknown:
         # YAML reads {secret_key:abc} as one key, so hide what follows the option's name.
-        shown = re.sub(r"(?s)([:= ]).+", r"\1...", key)
+        shown = re.sub(r"(?s)([:= ]).+", r"\1...", key[:MAX_NAME])
         yield f"unknown key {shown}: {_advice(shown, spec)}"
     for name, option in spec.items():
         if name in entry:

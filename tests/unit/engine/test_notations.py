@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 import yaml
 from ansible.errors import AnsibleError
@@ -44,6 +46,21 @@ def test_time_with_a_point_between_hours_and_minutes_is_rejected(time):
 def test_check_mode_rejects_an_invalid_bucket_name_before_any_request(name):
     result = execute(apply.main, {"manifest": {"buckets": [{"name": name}]}}, check=True)
     assert f"bucket {name}: cannot parse name: a bucket name must" in result["msg"]
+
+
+@pytest.mark.parametrize(
+    "manifest",
+    [
+        "{buckets: [{name: LONG}]}",
+        "{buckets: [{name: abc, lifecycle: [{id: LONG, expire_days: 1}]}]}",
+        "{users: [{name: abc, buckets: {LONG: read-only}}]}",
+        "{users: [{name: abc, LONG: 1}]}",
+    ],
+)
+def test_error_does_not_repeat_a_huge_name(manifest):
+    written = json.dumps(yaml.safe_load(manifest)).replace("LONG", "a" * 100_000)
+    result = execute(apply.main, {"manifest": json.loads(written)}, check=True)
+    assert result["failed"] and len(result["msg"]) < 5000
 
 
 def test_policy_file_over_the_size_limit_is_rejected_on_the_controller():
