@@ -1,0 +1,12 @@
+---
+breaking_changes:
+  - >-
+    The playbooks reject an unknown tag in ``--tags`` or ``--skip-tags`` before any change, and name their tags. Up to 1.5.0,
+    ``site.yml --tags nginx`` deployed no load balancer and succeeded. Correct or remove the tag. Your own playbooks are not checked.
+bugfixes:
+  - The alert ``MinioDriveErrors`` ends when the drive is replaced. It used to fire for the new drive.
+  - Git ignores ``.reports`` in the inventory and the default folder ``drift``, also in a project of your own.
+  - >-
+    ``report.yml`` and ``diagnose.yml`` keep the mode of an existing folder. With ``minio_report_path`` or ``minio_diagnose_path``, they
+    set the folder that you chose to 0750.
+  - An error no longer repeats the whole of a huge name, rule id or key of the manifest.
