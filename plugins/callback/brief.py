@@ -33,6 +33,7 @@ from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as Default
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output import failures, known_warnings
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.folders import REPORTS
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 SLOW_SECONDS = 2.0
@@ -127,7 +128,7 @@ class CallbackModule(Default):
         task = result.task
         preflight = result.result.get("ansible_facts", {}).get("__minio_preflight_result")
         if preflight and (inventory := result.host.vars.get("inventory_dir")):
-            self._warnings, self._reports = preflight["warnings"], Path(inventory) / ".reports"
+            self._warnings, self._reports = preflight["warnings"], Path(inventory, REPORTS)
         if task.check_mode and not self._summary.check_mode:
             return
         host = "the controller" if task.delegate_to == "localhost" else result.host.get_name()

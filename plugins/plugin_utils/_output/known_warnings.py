@@ -11,6 +11,8 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
+from .folders import ignored_folder
+
 FILE = "warnings.json"
 
 
@@ -29,5 +31,5 @@ def new(folder: Path, warnings: Sequence[str]) -> list[str]:
 def remember(folder: Path, warnings: Sequence[str]) -> None:
     """Where the folder cannot be written, every warning stays new."""
     with contextlib.suppress(OSError):
-        folder.mkdir(exist_ok=True)
-        (folder / FILE).write_text(json.dumps(list(map(_kind, warnings))), encoding="utf-8")
+        text = json.dumps(list(map(_kind, warnings)))
+        (ignored_folder(folder) / FILE).write_text(text, encoding="utf-8")
