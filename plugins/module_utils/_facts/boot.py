@@ -17,6 +17,7 @@ from .system import read_text
 Facts = Mapping[str, Any]
 FIELDS = ("source", "point", "type", "options", "dump", "passno")
 UNITS = ("/etc/systemd/system", "/usr/local/lib/systemd/system", "/usr/lib/systemd/system")
+TRIAL_SECONDS = 30
 _TAG = re.compile(r"(UUID|LABEL|PARTUUID|PARTLABEL|ID)=[\"']?(.*?)[\"']?")
 
 
@@ -115,10 +116,7 @@ def fault(drive: Facts) -> str:
         )
     if not has_type(line, mount["fstype"]):
         return f"/etc/fstab says {line['type']}, but the drive has {mount['fstype']}; run site.yml"
-    error = trial(line)
-    return error and (
-        f"mount rejects the options {line['options']} ({error}); correct them in /etc/fstab"
-    )
+    return trial(line)
 
 
 def has_type(line: Facts, fstype: str) -> bool:
@@ -126,21 +124,27 @@ def has_type(line: Facts, fstype: str) -> bool:
 
 
 def trial(line: Facts) -> str:
-    """Mount a mounted file system once more, in a namespace that ends at once. Return the error.
+    """Mount a mounted file system once more, in a namespace that ends at once. Return the fault.
 
     The kernel checks the options, and then shares the running file system instead of opening it.
     """
     mount = ["mount", "--no-mtab", "--types", line["type"], "--options", line["options"]]
-    with contextlib.suppress(OSError, subprocess.TimeoutExpired):
+    unknown = "a trial mount"
+    try:
         done = subprocess.run(
             ["unshare", "--mount", "--propagation=private", *mount, line["source"], "/tmp"],
             capture_output=True,
             text=True,
-            timeout=10,
+            timeout=TRIAL_SECONDS,
             check=False,
             env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C"},
         )
-        # 32 is a failed mount. With any other status, nothing was tried.
-        if done.returncode == 32:
-            return done.stderr.splitlines()[0].removeprefix("mount: /tmp: ").rstrip(".")
-    return ""
+    except subprocess.TimeoutExpired:
+        return f"{unknown} hangs; look for the drive's errors in `dmesg`"
+    except OSError as error:
+        return f"{unknown} cannot start ({error}); install util-linux"
+    said = done.stderr.partition("\n")[0].removeprefix("mount: /tmp: ").rstrip(".")
+    # 32 is a failed mount. With any other status, nothing was tried.
+    if done.returncode == 32:
+        return f"mount rejects the options {line['options']} ({said}); correct them in /etc/fstab"
+    return f"{unknown} cannot start ({said})" if done.returncode else ""

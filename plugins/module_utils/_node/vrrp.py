@@ -88,7 +88,7 @@ def own_state(pid: int) -> str:
     with contextlib.suppress(OSError):
         dump.unlink(missing_ok=True)
         os.kill(pid, signal.SIGUSR1)
-        for _attempt in range(100):
+        for _attempt in range(250):
             time.sleep(0.02)
             text = dump.read_text(encoding="utf-8") if dump.exists() else ""
             if found := re.search(r"(?m)^\s*State = (\w+)\n", text):
@@ -101,8 +101,9 @@ def settled_fault(seconds: float) -> str:
     deadline = time.monotonic() + seconds
     while True:
         found = fault()
-        if not found and (state := own_state(process())) in ("FAULT", "INIT"):
-            found = f"keepalived is in the state {state}, as when its check of nginx fails"
+        if not found and (state := own_state(process())) not in ("MASTER", "BACKUP"):
+            in_state = f"keepalived is in the state {state}, as when its check of nginx fails"
+            found = in_state if state else "keepalived does not tell its state, so it may hang"
         if not found or not process() or time.monotonic() > deadline:
             return found
         time.sleep(1)

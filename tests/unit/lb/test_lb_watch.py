@@ -58,6 +58,7 @@ def host(monkeypatch, tmp_path):
         ({"pid": 0}, "keepalived does not run"),
         ({"socket": False}, "has no VRRP socket"),
         ({"state": "FAULT"}, "in the state FAULT"),
+        ({"state": ""}, "does not tell its state"),
     ],
 )
 def test_verification_names_why_a_host_could_not_take_the_vip(host, change, words):

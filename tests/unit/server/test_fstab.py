@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import subprocess
+from unittest.mock import Mock
+
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import boot
@@ -164,6 +167,22 @@ def test_verification_fails_for_a_drive_that_would_not_mount(text, words):
     probes = {"minio1": {"boot_faults": {PATH: boot.fault(drive(text))}}, "minio2": None}
     (check,) = verify_services.check_boot(probes)
     assert not check["ok"] and f"minio1:{PATH}" in check["detail"] and words in check["detail"]
+
+
+@pytest.mark.parametrize(
+    ("outcome", "words"),
+    [
+        (Mock(returncode=0, stderr=""), ""),
+        (Mock(returncode=32, stderr="mount: /tmp: bad option.\n"), "rejects the options rw"),
+        (Mock(returncode=1, stderr="unshare: not permitted"), "cannot start (unshare: not"),
+        (FileNotFoundError("unshare"), "cannot start"),
+        (subprocess.TimeoutExpired("mount", 30), "hangs"),
+    ],
+)
+def test_only_a_trial_mount_that_succeeds_passes(monkeypatch, outcome, words):
+    monkeypatch.setattr(boot.subprocess, "run", Mock(side_effect=[outcome]))
+    fault = boot.trial({"source": "LABEL=A", "type": "ext4", "options": "rw"})
+    assert words in fault and bool(fault) == bool(words)
 
 
 def test_failed_drive_is_not_blamed_on_fstab():
