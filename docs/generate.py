@@ -350,7 +350,11 @@ def patch_sets_page() -> str:
         "The server of each collection version, and whether `minio_release_corrections` can pin it"
     )
     head = ["| version | build | SHA-256 for amd64 | can be pinned |", "|---|---|---|---|"]
-    return page("Patch sets", source, short, [*head, *reversed(rows)])
+    note = (
+        "A checksum is recorded only if the release was built with its pinned Go version. "
+        "Without one, [compare two builds of your own](../patches.md#audit-the-patches)."
+    )
+    return page("Patch sets", source, short, [*head, *reversed(rows), "", note])
 
 
 def pages() -> dict[Path, str]:
