@@ -367,7 +367,7 @@ def pages() -> dict[Path, str]:
     ]
     # Document only the public modules, which are those in the action group `minio`.
     modules = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["action_groups"]["minio"]
-    for internal in ("benchmark", "standby"):  # They need the connection options.
+    for internal in ("benchmark", "standby", "status"):  # They need the connection options.
         modules.remove(internal)
     for kind, folder, names in (
         ("module", "modules", modules),

@@ -2,7 +2,7 @@
 # Show health, space, repairs, backup, replication, certificates and alerts on one screen. Fails while objects have reduced redundancy.
 #   ansible-playbook playbooks/status.yml -i inventories/prod
 - name: Show the status
-  hosts: minio_server:minio_lb
+  hosts: minio_server:minio_lb:minio_monitoring
   strategy: linear
   gather_facts: false
   become: false

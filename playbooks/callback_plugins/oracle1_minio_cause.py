@@ -33,7 +33,8 @@ class CallbackModule(CallbackBase):
             self._failures.add_failed(result)
 
     def v2_runner_item_on_failed(self, result: Any) -> None:
-        self._failures.add_unreachable(result)
+        if hasattr(result, "task") and result.result.get("unreachable"):
+            self._failures.add_unreachable(result)
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
         self._failures.add_unreachable(result)

@@ -37,7 +37,10 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._output.folders impo
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 SLOW_SECONDS = 2.0
+# Seconds after which the message of a failure no longer waits for the end of the run.
+UNTOLD_SECONDS = 10.0
 OURS = "oracle1.minio."
+STATUS = Path(__file__).resolve().parents[2] / "playbooks/status.yml"
 
 
 class CallbackModule(Default):
@@ -54,7 +57,7 @@ class CallbackModule(Default):
         self._away: set[str] = set()
         self._warnings: list[str] = []
         self._reports: Path | None = None
-        self._playbook = ""
+        self._playbook = Path()
         self._timer: threading.Timer | None = None
         self._lock = threading.RLock()
         self._waiting_play: Any = None
@@ -66,7 +69,7 @@ class CallbackModule(Default):
     @property
     def _is_one_screen(self) -> bool:
         """The status has no progress and no recap, which would grow with the number of hosts."""
-        return self._brief and self._playbook == "status.yml"
+        return self._brief and self._playbook == STATUS
 
     def get_option(self, k: str, hostvars: Any = None) -> Any:
         if k == "display_skipped_hosts" and self._brief:
@@ -84,6 +87,12 @@ class CallbackModule(Default):
             if self._timer is threading.current_thread():
                 self._print_task_banner(task)
 
+    def _tell(self) -> None:
+        with self._lock:
+            untold, self._untold = self._untold, []
+        for text in dict.fromkeys(untold):
+            self._display.display(text, color=constants.COLOR_ERROR)
+
     def _print_task_banner(self, task: Any) -> None:
         with self._lock:
             if self._waiting_play:
@@ -94,9 +103,7 @@ class CallbackModule(Default):
 
     def _task_start(self, task: Any, prefix: str | None = None) -> None:
         self._end_task()
-        for text in dict.fromkeys(self._untold):
-            self._display.display(text, color=constants.COLOR_ERROR)
-        self._untold = []
+        self._tell()
         super()._task_start(task, prefix)
         if self._brief and not self._is_one_screen:
             self._timer = threading.Timer(SLOW_SECONDS, self._show_slow, [task])
@@ -104,7 +111,7 @@ class CallbackModule(Default):
             self._timer.start()
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
-        self._playbook = Path(playbook._file_name).name
+        self._playbook = Path(playbook._file_name).resolve()
         super().v2_playbook_on_start(playbook)
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
@@ -190,6 +197,9 @@ class CallbackModule(Default):
         self._handle_warnings(result.result)
         self._display.display(f"failed: [{self.host_label(result)}]", color=constants.COLOR_ERROR)
         self._untold.append("\n".join(f"    {line}" for line in failure.lines))
+        timer = threading.Timer(UNTOLD_SECONDS, self._tell)
+        timer.daemon = True
+        timer.start()
 
     def v2_runner_item_on_failed(self, result: Any) -> None:
         if result.result.get("unreachable"):
@@ -207,7 +217,7 @@ class CallbackModule(Default):
             show_all(result)
         elif host not in self._away and "results" not in result.result:
             self._away.add(host)
-            line = f"unreachable: [{host}] {failures.connection_error(result.result)}"
+            line = f"unreachable: [{host}] {failures.connection_error(result)}"
             self._display.display(line, color=constants.COLOR_UNREACHABLE)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
@@ -216,6 +226,7 @@ class CallbackModule(Default):
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._end_task()
+        self._untold = []
         if not self._is_one_screen:
             super().v2_playbook_on_stats(stats)
             self._display.display("\n".join(self._summary.lines()))

@@ -392,6 +392,11 @@ info:
             age:
               description: Age of the oldest change in seconds.
               type: int
+        replicated:
+          description: The buckets that have replication rules.
+          type: list
+          elements: str
+          version_added: 2.0.0
         unprotected:
           description: The buckets that no rule replicates as a whole, each with the reason.
           type: dict

@@ -15,6 +15,7 @@ usual:
     ansible_check_mode: false
     ansible_run_tags: [all]
     ansible_skip_tags: []
+    ansible_verbosity: 0
     ansible_version: {major: 2, minor: 19}
     ansible_inventory_sources: [/project/inventory]
     inventory_file: /project/inventory/hosts.yml

@@ -24,7 +24,7 @@ LAYERS = {
         "_converge": "_common _facts",
         "_node": "_common _api",
         "_release": "_common",
-        "_report": "_common _api",
+        "_report": "_common _api _operations",
     },
     "plugin_utils": {
         **dict.fromkeys(("_common", "_secrets", "_network", "_manifest"), ""),

@@ -85,7 +85,7 @@ class TestWhileAHostIsDead:
         run = play(playbook, *limit)
         errors = run.text.partition("\nFAILED ")[2]
         assert run.status != 0, run.text[-3000:]
-        assert DEAD in errors or "verify.yml shows" in errors, run.text[-3000:]
+        assert DEAD in errors or "verify.yml" in errors, run.text[-3000:]
 
     @LIMITS
     def test_report_counts_the_host_that_is_down(self, limit, tmp_path):

@@ -35,7 +35,7 @@ def state(run: units.Run, names: Sequence[str]) -> dict[str, Any]:
 def _last_backup() -> float:
     """Return when the newest backup on this host was made, or 0."""
     times = [0.0]
-    with contextlib.suppress(OSError):
+    with contextlib.suppress(OSError, ValueError, LookupError):
         folder = Path(json.loads(BACKUP_SETTINGS.read_bytes())["directory"])
         for path in folder.glob("*.json"):
             with contextlib.suppress(OSError, ValueError, LookupError, TypeError):

@@ -15,6 +15,8 @@ from .._resources.bucket.resource import BUCKET
 from . import backlog, heal, pool
 from .versions import Bucket
 
+PAUSED = "the rules are paused"
+
 
 def shape(info: Mapping[str, Any]) -> dict[str, Any]:
     """Convert the response of MinIO's admin info API to the result of the cluster_info module."""
@@ -193,6 +195,7 @@ def _replication(client: Client) -> dict[str, Any]:
             )
         },
         "queued": _amount((metrics.get("queued") or {}).get("curr")),
+        "replicated": sorted(names),
         "unprotected": {
             bucket["name"]: gap
             for bucket in account.get("Buckets") or []
@@ -211,7 +214,7 @@ def _gap(client: Client, bucket: str) -> str:
             prefix.text or "" for prefix in Bucket(client, bucket).versioning.iter("Prefix")
         ]
         return f"no copy of the unversioned prefixes {', '.join(excluded)}" if excluded else ""
-    return "the rules select only some keys" if rules else "the rules are paused"
+    return "the rules select only some keys" if rules else PAUSED
 
 
 def _amount(counter: Mapping[str, Any] | None) -> dict[str, int]:

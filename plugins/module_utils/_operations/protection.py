@@ -21,7 +21,7 @@ def cut_off(info: Mapping[str, Any], probes: Probes) -> list[str]:
     """Return a message for each node that answers on its host, but is offline for the others."""
     return [
         f"MinIO answers on {host}, but the other nodes cannot reach {server['endpoint']}; check "
-        "the firewall and the route"
+        "the firewall and the route, and that MinIO has finished its start"
         for server in info.get("servers", [])
         if server["state"] == "offline"
         and probes.get(host := server["endpoint"].rsplit(":", 1)[0], {}).get("status", 0) > 0

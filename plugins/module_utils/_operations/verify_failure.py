@@ -44,7 +44,8 @@ def failure(checks: Sequence[Facts], probes: Probes, info: Facts, nodes: Collect
     logs = [
         f"last log lines of {host}:\n  " + "\n  ".join(seen["journal"][-8:])
         for host, seen in probes.items()
-        if seen and seen.get("journal") and (host in silent or bad[0]["name"] == "health")
+        # Beside a silent host, the logs of the others show only its absence.
+        if seen and seen.get("journal") and (host in silent or not silent)
     ]
     step = _host_step(silent[0], probes, nodes) if silent else _step(bad[0], info)
     findings = [f"{item['name']}: {item['detail']}" for item in bad]

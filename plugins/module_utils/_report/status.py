@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from .._common.basics import size
 from .._operations import backlog, verify_services
-from .._operations.cluster_info import space
+from .._operations.cluster_info import PAUSED, space
 from .._operations.heal import drive_name
 from .._operations.verify import first
 from . import charts, page, panels
@@ -189,11 +189,15 @@ def _replication(info: Facts) -> list[Row]:
     sites = [site for site in found["sites"] if not site["self"]]
     bare = sorted(found["unprotected"])
     waiting = sorted((one for one in found["backlog"] if one["versions"]), key=lambda x: -x["age"])
-    if not (sites or found["backlog"] or found["buckets"]):
-        is_set_up = any(gap != "no replica" for gap in found["unprotected"].values())
-        text = f"incomplete for {first(bare, MOST)}" if is_set_up else "not set up"
-        return [Row(WARNING if is_set_up else ABSENT, "replication", text)]
-    parts = [(WARNING, f"site {one['name']} is offline") for one in sites if one["online"] is False]
+    if not sites and not found["replicated"]:
+        return [Row(ABSENT, "replication", "not set up")]
+    parts = [
+        (UNKNOWN, f"site {one['name']} has not reported")
+        if one["online"] is None
+        else (WARNING, f"site {one['name']} is offline")
+        for one in sites
+        if not one["online"]
+    ]
     if any(found["differences"].values()):
         parts.append((WARNING, "the sites' buckets, users or policies differ"))
     if waiting:
@@ -202,10 +206,12 @@ def _replication(info: Facts) -> list[Row]:
             f"{waiting[0]['bucket']} for {_age(waiting[0]['age'])}"
         )
         parts.append((WARNING if waiting[0]["age"] > backlog.LATE else OK, text))
-    elif found["backlog"] or not found["buckets"]:
+    elif found["backlog"] or not found["replicated"]:
         parts.append((OK, "nothing waits"))
     else:
         parts.append((UNKNOWN, "the backlog is not counted"))
+    if paused := [name for name in bare if found["unprotected"][name] == PAUSED]:
+        parts.append((WARNING, f"paused for {first(paused, MOST)}"))
     parts += [(OK, f"no complete replica of {first(bare, MOST)}")] * bool(bare)
     states, texts = zip(*parts)
     return [Row(min(states, key=STATES.index), "replication", "; ".join(texts))]
@@ -259,7 +265,8 @@ def _certificates(probes: Mapping[str, Facts]) -> Row:
     soon = late | {host: left for host, left in days.items() if left < CERTIFICATE_DAYS[1]}
     if soon:
         names = [
-            f"{host} in {_count(int(soon[host]), 'day')}" for host in sorted(soon, key=soon.get)
+            f"{host} in {_count(int(soon[host]), 'day')}"
+            for host in sorted(soon, key=soon.__getitem__)
         ]
         state = CRITICAL if min(soon.values()) < CERTIFICATE_DAYS[0] else WARNING
         return Row(state, "certificates", f"expire soon: {first(names, MOST)}")

@@ -22,6 +22,14 @@ NEXT = "Next: "
 UNEXPECTED = "Task failed: "
 # The number of lines to keep from the end of a failed command's output.
 TAIL = 8
+# The options that the next command needs, too.
+OTHER_OPTIONS = {
+    "extra_vars": "-e",
+    "ask_vault_pass": "--ask-vault-pass",
+    "vault_password_files": "--vault-password-file",
+    "vault_ids": "--vault-id",
+    "become_ask_pass": "--ask-become-pass",
+}
 
 
 def message(result: Mapping[str, Any], exception: Any = None) -> list[str]:
@@ -29,17 +37,31 @@ def message(result: Mapping[str, Any], exception: Any = None) -> list[str]:
     if "censored" in result:
         event, said = getattr(exception, "event", None), "no_log hides the reason"
         while event:
-            said, event = event.msg, event.chain and event.chain.event
+            # Ansible hides the causes that it does not follow.
+            said, event = event.msg, event.chain and event.chain.follow and event.chain.event
         return said.splitlines()
     items = result.get("results") if result.get("msg") == "One or more items failed" else None
     if items:
-        texts = [tuple(message(item)) for item in items if item.get("failed")]
-        return [line for text in dict.fromkeys(texts) for line in text]
-    msg = result.get("msg") or "no reason was given"
+        return _of_items([item for item in items if item.get("failed")])
+    msg = result.get("msg") or result.get("reason") or "no reason was given"
     words = "\n".join(map(str, msg if isinstance(msg, list) else [msg]))
     streams = ("stderr", "module_stderr", "stdout", "module_stdout")
     output = next((str(result[key]).strip() for key in streams if result.get(key)), "")
     return words.strip().splitlines() + ([] if output in words else output.splitlines()[-TAIL:])
+
+
+def _of_items(items: Sequence[Mapping[str, Any]]) -> list[str]:
+    labels: dict[tuple[str, ...], list[str]] = {}
+    for item in items:
+        label = item.get("_ansible_item_label")
+        labels.setdefault(tuple(message(item)), []).extend(
+            [label] if isinstance(label, str) else []
+        )
+    return [
+        line
+        for text, names in labels.items()
+        for line in (f"for {', '.join(names)}:", *text)[not names :]
+    ]
 
 
 def target(result: Any) -> str:
@@ -47,12 +69,10 @@ def target(result: Any) -> str:
     return str(result.task.delegate_to or result.host.get_name())
 
 
-def connection_error(result: Mapping[str, Any]) -> str:
+def connection_error(result: Any) -> str:
     """Return the last line of the error, which has the reason from ssh."""
-    lines = str(result.get("msg") or "no reason was given").strip().splitlines()
-    return (
-        lines[-1].removeprefix(UNEXPECTED).removeprefix("Failed to connect to the host via ssh: ")
-    )
+    last = "".join(message(result.result, result.exception)[-1:])
+    return last.removeprefix(UNEXPECTED).removeprefix("Failed to connect to the host via ssh: ")
 
 
 @dataclass(frozen=True)
@@ -75,9 +95,11 @@ class Failures:
     def add_failed(self, result: Any) -> Failure:
         task = result.task
         is_worded = task.action.rpartition(".")[2] in ("fail", "assert")
-        is_anywhere = task.delegate_to == "localhost" or (task.run_once and is_worded)
+        # Each item of a loop can delegate to another host, which its label names.
+        is_delegated = task.delegate_to == "localhost" or (task.delegate_to and task.loop)
+        is_anywhere = is_delegated or (task.run_once and is_worded)
         failure = Failure(
-            host="" if is_anywhere else result.host.get_name(),
+            host="" if is_anywhere else target(result),
             task="" if is_worded else task.get_name().rpartition(" : ")[2],
             lines=tuple(message(result.result, result.exception)),
         )
@@ -86,9 +108,9 @@ class Failures:
 
     def add_unreachable(self, result: Any) -> None:
         # A loop's items arrive one by one, and then once more as `results`.
-        if result.result.get("unreachable") and "results" not in result.result:
+        if "results" not in result.result:
             errors = self.unreachable.setdefault(result.host.get_name(), {})
-            errors[target(result)] = connection_error(result.result)
+            errors[target(result)] = connection_error(result)
 
     def lines(self, stats: Any) -> list[str]:
         """Return nothing unless a host has failed. A rescued failure is left out."""
@@ -112,23 +134,25 @@ class Failures:
         lines = [f"{name} is unreachable: {error}" for name, error in away.items()] + lines
         remedy = f"bring {', '.join(away)} back" if away else "correct this"
         step = steps[0] if steps else f"{NEXT}{remedy}, and run the same command again."
-        options = context.CLIARGS
-        return lines and [*lines, with_command(step, options["args"][0], options["inventory"])]
+        return lines and [*lines, with_command(step, context.CLIARGS)]
 
 
-def with_command(step: str, playbook: str, inventories: Sequence[str]) -> str:
+def with_command(step: str, options: Mapping[str, Any]) -> str:
     """Spell out the playbook that a step names, as the user has called this one."""
 
     def command(named: re.Match[str]) -> str:
-        folder = Path(playbook).parent
+        folder = Path(options["args"][0]).parent
         paths = (folder / "playbooks" / named[0], folder / named[0])
         found = [path for path in paths if (path.parent / "_begin.yml").exists()]
         words = ["ansible-playbook", _near(found[0]) if found else f"oracle1.minio.{named[1]}"]
-        if list(inventories) != list(constants.DEFAULT_HOST_LIST):
-            words += [word for source in inventories for word in ("-i", _near(source))]
+        if list(options["inventory"]) != list(constants.DEFAULT_HOST_LIST):
+            words += [word for source in options["inventory"] for word in ("-i", _near(source))]
         return shlex.join(words)
 
-    return re.sub(r"(?<=run )(\w+)\.yml", command, step)
+    step, count = re.subn(r"(?<=run )(\w+)\.yml", command, step)
+    # Their values may be secret.
+    others = [flag for name, flag in OTHER_OPTIONS.items() if options.get(name)]
+    return step + f"  # with {', '.join(others)} as in this run" * bool(count and others)
 
 
 def _near(path: str | Path) -> str:

@@ -61,6 +61,9 @@ def _tags(playbooks: Sequence[str], task: Any) -> set[str] | None:
     paths = [_path(name) for name in playbooks]
     if not paths or any(one.parent != PLAYBOOKS and one != ROOT / "site.yml" for one in paths):
         return None
+    # A part of other playbooks has their tags.
+    if any(one.name.startswith("_") for one in paths):
+        return None
     found = set()
     for path in paths:
         playbook = Playbook.load(str(path), task.get_variable_manager(), task.get_loader())

@@ -1,4 +1,5 @@
 ---
+# Of a host that only monitors, it matters only whether it is up: the first that is gets the queries.
 - name: status | Check this host's certificate and services
   oracle1.minio.endpoint_info:
     url: "{{ __minio_report_probe_url }}"
@@ -20,7 +21,7 @@
     retries: 1
     cluster: "{{ minio_cluster_name }}"
     nodes: "{{ __minio_nodes }}"
-    probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__minio_report_probe'))) }}"
+    probes: "{{ dict(__minio_report_probed | zip(__minio_report_probed | map('extract', hostvars, '__minio_report_probe'))) }}"
     repairs: "{{ __minio_report_repairs }}"
     prometheus_url: "{{ __minio_report_prometheus_url }}"
     prometheus_user: "{{ minio_prometheus_web_user }}"

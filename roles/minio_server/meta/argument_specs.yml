@@ -206,7 +206,7 @@ argument_specs:
 
   restart:
     short_description: Internal. Do a rolling restart of all nodes
-    description: For the roles and playbooks of this collection.
+    description: For the roles and playbooks of this collection. With C(__minio_server_is_maintenance), C(--limit) chooses the nodes.
 
   restart_node:
     short_description: Internal. Restart this node if the cluster keeps write quorum

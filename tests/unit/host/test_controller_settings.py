@@ -150,4 +150,4 @@ def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_set_ansible_beco
 @pytest.mark.nightly
 def test_preflight_runs_even_if_ansible_is_configured_with_the_free_strategy(tmp_path):
     done = play(tmp_path, "preflight.yml", ANSIBLE_STRATEGY="free")
-    assert "unreachable: [" in done.stdout, done.stdout + done.stderr
+    assert "UNREACHABLE" in done.stdout, done.stdout + done.stderr

@@ -86,6 +86,14 @@ def test_run_ends_with_each_fatal_failure_once(tmp_path, callback):
             },
             ["twice"],
         ),
+        (
+            {
+                "msg": "One or more items failed",
+                "results": [{"failed": True, "msg": "no", "_ansible_item_label": "lb2"}],
+            },
+            ["for lb2:", "no"],
+        ),
+        ({"reason": "Could not find the file"}, ["Could not find the file"]),
         ({"censored": "hidden"}, ["no_log hides the reason"]),
     ],
 )
@@ -105,8 +113,11 @@ def test_next_playbook_is_called_as_the_user_called_this_one(
     monkeypatch, tmp_path, called, command
 ):
     monkeypatch.chdir(tmp_path if called.startswith("oracle1") else ROOT)
-    step = failures.with_command("Next: run verify.yml -e a=b", called, [f"{Path.cwd()}/my hosts"])
+    options = {"args": [called], "inventory": [f"{Path.cwd()}/my hosts"]}
+    step = failures.with_command("Next: run verify.yml -e a=b", options)
     assert step == f"Next: run ansible-playbook {command} -i 'my hosts' -e a=b"
+    hinted = failures.with_command("Next: run verify.yml", {**options, "extra_vars": ["a=secret"]})
+    assert hinted.endswith("'my hosts'  # with -e as in this run")
 
 
 def cluster(state="online", drive="ok"):

@@ -215,7 +215,9 @@ def test_sample_prod_inventory_fails_only_on_its_placeholder_secret(preflight):
     output, status, connected = preflight({}, "inventories/prod")
     assert (status != 0, connected) == (True, False)
     problems = [
-        line for line in output.split("fatal:")[1].splitlines() if line.strip().startswith("- ")
+        line
+        for line in output.split("The run failed")[1].splitlines()
+        if line.strip().startswith("- ")
     ]
     assert len(problems) == 1
     assert "minio_master_secret is a placeholder" in problems[0]

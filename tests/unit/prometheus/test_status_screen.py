@@ -57,7 +57,7 @@ def healthy(count=3):
         },
         "replication": {
             "sites": [],
-            "buckets": [{"bucket": "a"}],
+            "replicated": ["a"],
             "backlog": [{"bucket": "a", "versions": 0, "age": 0}],
             "differences": {},
             "unprotected": {},
@@ -143,13 +143,19 @@ PUBLIC = {"faults": {}, "overdue": True, "days_left": 20}
         ),
         ({"bucket_usage.updated": ""}, "OK", "- buckets"),
         ({"replication.backlog": []}, "UNKNOWN", "the backlog is not counted"),
+        ({"replication.sites": [{**SITE, "online": None}]}, "UNKNOWN", "far has not reported"),
+        ({"replication.unprotected.a": cluster_info.PAUSED}, "WARNING", "paused for a"),
         ({"replication.sites": [SITE]}, "WARNING", "site far is offline"),
         (
             {"replication.backlog.0": {"bucket": "a", "versions": 7, "age": 1200}},
             "WARNING",
             "7 versions waiting, the oldest in a for 20 min",
         ),
-        ({"replication.backlog": [], "replication.buckets": []}, "OK", "- replication not set up"),
+        (
+            {"replication.backlog": [], "replication.replicated": []},
+            "OK",
+            "- replication not set up",
+        ),
         (
             {"healing.drives": [{"endpoint": "/d", "percent": 40, "finished": False}]},
             "WARNING",
