@@ -30,4 +30,4 @@ def test_status_is_one_screen_with_a_host_down(tmp_path):
         "UNKNOWN +certificates",
     ):
         assert re.search(row, done.stdout), row
-    assert "run ansible-playbook playbooks/verify.yml -i " in lines[-1]
+    assert "run ansible-playbook playbooks/verify.yml -i " in done.stdout.splitlines()[-1]
