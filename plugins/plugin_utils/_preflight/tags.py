@@ -64,7 +64,7 @@ def _tags(playbooks: Sequence[str], task: Any) -> set[str] | None:
     # A part of other playbooks has their tags.
     if any(one.name.startswith("_") for one in paths):
         return None
-    found = set()
+    found: set[str] = set()
     for path in paths:
         playbook = Playbook.load(str(path), task.get_variable_manager(), task.get_loader())
         for one in _tasks(block for play in playbook.get_plays() for block in play.compile()):
