@@ -22,6 +22,12 @@ NEXT = "Next: "
 UNEXPECTED = "Task failed: "
 # The number of lines to keep from the end of a failed command's output.
 TAIL = 8
+# What a wrong master secret causes in a playbook without preflight, which would name it.
+REJECTED = ("TLS certificate verification failed", "SignatureDoesNotMatch")
+COMPARE = (
+    f"{NEXT}if that certificate or key is this cluster's own, check minio_master_secret and the "
+    "inventory, and run preflight.yml"
+)
 # The options that the next command needs, too.
 OTHER_OPTIONS = {
     "extra_vars": "-e",
@@ -118,12 +124,12 @@ class Failures:
         for name, failures in self.failed.items():
             for one in failures[max(len(failures) - stats.failures.get(name, 0), 0) :]:
                 hosts.setdefault((one.task, one.lines), []).append(one.host)
-        steps = [line for _task, text in hosts for line in text if line.startswith(NEXT)]
         lines = []
         for (task, text), names in hosts.items():
             where = ", ".join(filter(None, sorted(set(names))))
             heading = f" on {where}" * bool(where) + f' in the task "{task}"' * bool(task)
-            lines += [f"The run failed{heading}:", *(f"  {x}" for x in text if x not in steps)]
+            lines.append(f"The run failed{heading}:")
+            lines += [f"  {line}" for line in text if not line.startswith(NEXT)]
         words = set(re.findall(r"[\w-]+(?:\.[\w-]+)*", " ".join(lines)))
         away = {
             name: error
@@ -132,6 +138,10 @@ class Failures:
             if name not in words
         }
         lines = [f"{name} is unreachable: {error}" for name, error in away.items()] + lines
+        # A later failure may only follow from the first one, so its step would mislead.
+        first = next((text for _task, text in hosts), ())
+        steps = [line for line in first if line.startswith(NEXT)]
+        steps += [COMPARE for line in first if any(sign in line for sign in REJECTED)]
         remedy = f"bring {', '.join(away)} back" if away else "correct this"
         step = steps[0] if steps else f"{NEXT}{remedy}, and run the same command again."
         return lines and [*lines, with_command(step, context.CLIARGS)]

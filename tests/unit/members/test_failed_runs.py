@@ -75,6 +75,29 @@ def test_run_ends_with_each_fatal_failure_once(tmp_path, callback):
 
 
 @pytest.mark.parametrize(
+    ("cause", "step"),
+    [
+        ("no package", "Next: correct this, and run the same command again."),
+        ("full\nNext: make room", "Next: make room"),
+        ("refused (SignatureDoesNotMatch, HTTP 403)", "check minio_master_secret"),
+    ],
+)
+def test_next_step_is_that_of_the_first_failure(tmp_path, cause, step):
+    plays = [
+        {"hosts": hosts, "gather_facts": False, "tasks": [{"fail": {"msg": msg}, "when": when}]}
+        for hosts, msg, when in (
+            ("a,b", cause, "inventory_hostname == 'a'"),
+            ("b", "a is silent\nNext: bring a back", True),
+        )
+    ]
+    (tmp_path / "play.yml").write_text(json.dumps(plays))
+    output = run(tmp_path, "oracle1.minio.brief", tmp_path / "play.yml").stdout
+    ending = output.partition("The run failed on a:")[2]
+    assert "a is silent" in ending and ending.count("Next: ") == 1
+    assert step in ending.splitlines()[-1]
+
+
+@pytest.mark.parametrize(
     ("result", "lines"),
     [
         ({"msg": ["one", "two"]}, ["one", "two"]),
