@@ -22,4 +22,5 @@ bugfixes:
   - minio_lb - a load balancer takes the VIP again after a restart of its bond, VLAN or bridge, and after a boot at which the interface came late.
   - minio_host - the firewall lets in each address that a host connects from, such as the first of two in one subnet.
   - replace_node.yml - the new host can have another address. The other load balancers kept the old one, so two hosts held the VIP.
+  - minio_grafana - Grafana is installed on a new or replaced monitoring host although another one already has it. The run failed.
   - replace_drive.yml - a node that does not respond, or responds with 429, stops the removal of a working drive. The new drive may have ext4.

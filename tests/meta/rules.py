@@ -150,6 +150,15 @@ def runs_roles_by_their_full_names(task: Task) -> list[str]:
     )
 
 
+def chooses_a_roles_tasks_by_a_loop(task: Task) -> list[str]:
+    """Ansible runs the first host's tasks_from on all hosts, unless their loop variables differ."""
+    module = module_of(task.data)
+    chosen = (task.data[module] or {}).get("tasks_from", "") if module in RUNS_ROLE else ""
+    variable = (task.data.get("loop_control") or {}).get("loop_var", "item")
+    is_safe = "{{" not in chosen or chosen.startswith("{{ " + variable)
+    return [] if is_safe else ["tasks_from is a template, but not the loop variable"]
+
+
 def needs_a_declared_collection(task: Task, declared: Collection[str]) -> list[str]:
     module = module_of(task.data) or ""
     collection = module.rpartition(".")[0]

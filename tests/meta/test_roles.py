@@ -26,6 +26,7 @@ TASK_RULES: list[Callable[[Task], list[str]]] = [
     rules.reads_english,
     rules.asks_hosts_directly,
     rules.runs_roles_by_their_full_names,
+    rules.chooses_a_roles_tasks_by_a_loop,
     partial(rules.needs_a_declared_collection, declared=GALAXY["dependencies"]),
     rules.keeps_results_internal,
 ]

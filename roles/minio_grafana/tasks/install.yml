@@ -29,7 +29,7 @@
 - name: install | Install Grafana with the role grafana.grafana.grafana
   ansible.builtin.include_role:
     name: grafana.grafana.grafana
-    tasks_from: "{{ 'main' if __minio_grafana_state.download else 'configure' }}"
+    tasks_from: "{{ __minio_grafana_part }}"
     apply:
       environment: "{{ __minio_proxy }}"
       # The hold is overridden, not lifted first, so that it survives a failed download, and check mode can plan the change.
@@ -40,6 +40,11 @@
         ansible.builtin.dnf:
           allow_downgrade: "{{ __minio_grafana_is_pinned }}"
           disable_plugin: "{{ ['versionlock'] if __minio_grafana_sets_version else [] }}"
+  # Without a loop, Ansible would give all hosts the first host's tasks_from.
+  loop: ["{{ 'main' if __minio_grafana_state.download else 'configure' }}"]
+  loop_control:
+    loop_var: __minio_grafana_part
+    label: "{{ __minio_grafana_part }}"
   when: __minio_grafana_state.download or __minio_grafana_same.rc | default(1) != 0
   vars:
     # The header line of grafana.ini. It must be constant: with a date in it, every run would restart Grafana.
