@@ -88,6 +88,14 @@ def test_dead_drive():
     assert f"-e minio_topology_host=minio2 -e minio_topology_drive={DRIVE}" in step
 
 
+def test_command_for_a_dead_drive_takes_back_one_that_was_only_unmounted():
+    MACHINES.on("minio2", "sed", "-i", f"\\| {DRIVE} |d", "/etc/fstab")
+    with switched_off("minio2"):
+        pass
+    succeeds("replace_drive", "-eminio_topology_host=minio2", f"-eminio_topology_drive={DRIVE}")
+    assert MACHINES.on("minio2", "findmnt", "-no", "TARGET", "/dev/vdb").split() == [DRIVE]
+
+
 def test_full_cluster():
     ballast = f"{DRIVE}/.minio.sys/ballast"
     fill = f"fallocate -l $(($(df -B1 --output=avail {DRIVE} | tail -1) - {1 << 20})) {ballast}"

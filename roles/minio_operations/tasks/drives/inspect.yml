@@ -17,7 +17,8 @@
 - name: drives | inspect | Unmount the drive
   ansible.posix.mount:
     path: "{{ __minio_topology_inspect_dir }}"
-    state: absent
+    # `absent` unmounts only what has a line in fstab.
+    state: unmounted
   changed_when: false
 
 - name: drives | inspect | Reject a drive of another cluster or node
