@@ -14,6 +14,10 @@ minor_changes:
   - minio_prometheus - the alert ``MinioVipNotReady`` fires for a load balancer that could not take the VIP.
 bugfixes:
   - >-
+    restart.yml - stops before it updates or reboots a host if no other load balancer could take the VIP. ``minio_server_allow_outage`` accepts
+    that downtime.
+  - replace_drive.yml - accepts a new drive that has a file system. It left its own temporary mount behind, and then refused the drive.
+  - >-
     minio_server - the line of a drive in ``/etc/fstab`` keeps its type and options. Earlier releases wrote ``xfs`` for ext4, so the drive did not
     mount at the next boot. ``site.yml`` corrects the type. Add options again that were dropped, such as ``_netdev``.
   - >-

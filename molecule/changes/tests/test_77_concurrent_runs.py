@@ -1,4 +1,4 @@
-"""Concurrent playbook runs, and the failure of a second node during a rolling restart."""
+"""Concurrent playbook runs, and the failure of a second host during a rolling restart."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ import subprocess
 import pytest
 
 from tests.support import ROOT
-from tests.support.scenario.changes import MACHINES
+from tests.support.scenario.changes import MACHINES, holders
 from tests.support.scenario.health import invocation, wait_until
-from tests.support.scenario.hosts import ssh
+from tests.support.scenario.hosts import GROUPS, ssh
 from tests.support.scenario.playbooks import command, environment, play, succeeds
 
 pytestmark = pytest.mark.nightly
@@ -42,6 +42,22 @@ def test_second_playbook_run_is_rejected_while_another_run_holds_the_cluster_loc
         first.wait()
     assert "sends no requests to minio1" in play("verify").text
     succeeds("deploy", "--tags", "lb")
+
+
+def test_host_is_not_rebooted_if_no_other_load_balancer_could_take_the_vip():
+    (holder,) = holders()
+    standbys = [host for host in GROUPS["minio_lb"] if host != holder]
+    before = invocation(holder)
+    for host in standbys:
+        MACHINES.on(host, "systemctl", "stop", "minio-lb-address")
+    try:
+        run = play("restart", "--limit", holder, "-e", "minio_server_reboot=true")
+    finally:
+        for host in standbys:
+            MACHINES.on(host, "systemctl", "start", "minio-lb-address")
+    assert f"{holder} was not touched" in run.text, run.text[-3000:]
+    assert all(f"{host}: keepalived does not run" in run.text for host in standbys)
+    assert run.changed() == [] and invocation(holder) == before and holders() == [holder]
 
 
 def test_rolling_restart_does_not_reboot_a_host_if_another_node_has_just_failed(tmp_path):

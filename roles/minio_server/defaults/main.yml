@@ -70,7 +70,7 @@ minio_server_serve_timeout: 300
 # Whether to continue although a node is down or missing from the play. Write quorum is still checked before each restart.
 minio_server_allow_down: false
 
-# Whether restart.yml and upgrade.yml may cause downtime by restarting all nodes at once, if a rolling restart is not possible.
+# Whether restart.yml and upgrade.yml may cause downtime, if a rolling restart is not possible or no other load balancer could take the VIP.
 minio_server_allow_outage: false
 
 # Your own systemd directives for minio.service, such as CPUQuota=400%. They follow the role's, in the section [Service].

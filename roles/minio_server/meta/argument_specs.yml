@@ -136,7 +136,7 @@ argument_specs:
         type: bool
         default: false
       minio_server_allow_outage:
-        description: Whether restart.yml and upgrade.yml may cause downtime by restarting all nodes at once, if a rolling restart is not possible.
+        description: Whether restart.yml and upgrade.yml may cause downtime, if a rolling restart is not possible or no other load balancer could take the VIP.
         type: bool
         default: false
       minio_server_maintenance_tasks:

@@ -22,6 +22,15 @@
     __minio_server_action: spared
   when: __minio_server_round.kind != 'start'
 
+- name: round | Check that another load balancer could take the VIP
+  ansible.builtin.include_tasks: standby.yml
+  when:
+    - __minio_server_round.kind == 'alone'
+    - inventory_hostname in __minio_server_round.nodes
+    - minio_server_maintenance_tasks | length > 0 or minio_server_reboot | bool
+    - minio_lb_address | length > 0 and __minio_is_balancer and __minio_balancers | length > 1
+    - not minio_server_allow_outage | bool
+
 # If all nodes restart at once, the load balancers pause requests. A write in progress could otherwise be lost, along with the object that it overwrites.
 - name: round | Drain the node on the load balancers
   ansible.builtin.include_role:
