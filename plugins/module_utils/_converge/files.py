@@ -197,8 +197,8 @@ def _put(
         code, said, complained = module.run_command(command)
         if code:
             raise CannotWrite(
-                f"{item['path']} was not written: validation with {item['validate']} failed: "
-                f"{(said + complained).strip()}"
+                f"{item['path']} was not written, because the new content failed its validation: "
+                f"{(said + complained).strip() or item['validate']}"
             )
     module.atomic_move(source, item["path"], unsafe_writes=unsafe_writes)
 

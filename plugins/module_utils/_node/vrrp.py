@@ -25,6 +25,9 @@ PID = Path("/run/minio_lb_address_vrrp.pid")
 _SOCKET = re.compile(r"(?m)^\s*\d+: \w+:0070 (?:\S+\s+){7}(\d+)")
 STOPPED = "keepalived does not run"
 NO_SOCKET = "keepalived has no VRRP socket"
+SILENT = (
+    "keepalived does not tell its state, so it may hang; run `systemctl restart minio-lb-address`"
+)
 
 
 class Network(NamedTuple):
@@ -103,7 +106,7 @@ def settled_fault(seconds: float) -> str:
         found = fault()
         if not found and (state := own_state(process())) not in ("MASTER", "BACKUP"):
             in_state = f"keepalived is in the state {state}, as when its check of nginx fails"
-            found = in_state if state else "keepalived does not tell its state, so it may hang"
+            found = in_state if state else SILENT
         if not found or not process() or time.monotonic() > deadline:
             return found
         time.sleep(1)

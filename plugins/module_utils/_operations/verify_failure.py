@@ -73,8 +73,9 @@ def _step(cause: Facts, info: Facts) -> str:
     if len(dead) == 1 and ":" in dead[0]:
         host, _colon, path = dead[0].rpartition(":")
         return (
-            "mount the drive again. If it is dead, put in an empty one, and run replace_drive.yml "
-            f"-e minio_topology_host={host} -e minio_topology_drive={path}"
+            "if the drive is only unmounted, site.yml mounts it. If it is dead, put in an empty "
+            f"one, and run replace_drive.yml -e minio_topology_host={host} "
+            f"-e minio_topology_drive={path}"
         )
     # Several dead drives may hold the only copies, so no command that wipes one is offered.
     return "" if dead else STEPS["redundancy"]

@@ -145,6 +145,9 @@ def _space(info: Facts) -> list[Row]:
         return [Row(UNKNOWN, "space", "no drive reports its size")]
     share = 1 - free / total
     text = f"{size(total - free)} used, {size(free)} free ({100 * share:.0f} % full)"
+    # An offline drive does not tell its size, and it may be the smallest or the fullest.
+    if info["drives_online"] < sum(one["drives"] for one in info["sets"]):
+        text += ", estimated from the online drives"
     if closed := [str(pool["index"] + 1) for pool in pools if pool["state"] != "serving"]:
         text += f", without pool {', '.join(closed)}, which takes no new objects"
     return [Row(OF_COLOUR[page.severity(panels.FULL, share)], "space", text)]

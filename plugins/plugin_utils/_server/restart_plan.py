@@ -147,7 +147,8 @@ def plan(
             problems = [
                 f"a restart is due on {', '.join(due)}, but {', '.join(missing)} cannot be seen "
                 "in this play (down, or excluded by --limit); run the playbook for all nodes, "
-                "bring the missing nodes back, or set minio_server_allow_down: true"
+                "or bring the missing nodes back. If the cluster can spare another node, you can "
+                "set minio_server_allow_down: true"
             ]
     serving = set(nodes) - set(added or ())
     for item in rounds:

@@ -52,7 +52,8 @@ def plan_replacement(
         if drive["format_error"]:
             problems.append(
                 f"{name}: the drive has failed ({drive['format_error']}), but minio_server_drives "
-                f"of {host} still lists it; set the device, uuid or label of the new drive"
+                f"of {host} still lists it; set the device, uuid or label of the new drive, or, "
+                f"if it has the same device name, run `umount --lazy {path}` on {host}"
             )
         result["note"] = (
             f"{path} is in use (MinIO reports: {state})"

@@ -123,7 +123,7 @@ PUBLIC = {"faults": {}, "overdue": True, "days_left": 20}
     ("changes", "health", "row"),
     [
         (DEAD, "CRITICAL", "CRITICAL nodes 2 of 3 online; offline: minio1"),
-        (DEAD, "CRITICAL", "ok space 2 GiB used, 6 GiB free (25 % full)"),
+        (DEAD, "CRITICAL", "ok space 2 GiB used, 6 GiB free (25 % full), estimated from"),
         (DEAD, "CRITICAL", "UNKNOWN backup minio1 does not answer"),
         (DEAD, "CRITICAL", "UNKNOWN certificates not read on minio1"),
         (DEAD, "CRITICAL", "UNKNOWN repairs not tracked or not reported on minio1"),

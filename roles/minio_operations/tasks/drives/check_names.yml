@@ -11,4 +11,4 @@
       {{- (' and minio_topology_drive ' ~ minio_topology_drive | to_json) if __minio_topology_needs_drive else '' }}. Choose a node of the group
       minio_server ({{ groups['minio_server'] | default([]) | join(', ') }}) with -e minio_topology_host=...
       {{- (' and the mount point of one of its drives ('
-      ~ __minio_topology_paths | join(', ') ~ ') with -e minio_topology_drive=...') if __minio_topology_needs_drive else '' }}
+      ~ __minio_topology_paths | join(', ') ~ ') with -e minio_topology_drive=...') if __minio_topology_needs_drive and __minio_topology_paths else '' }}
