@@ -13,7 +13,7 @@ from machines import Machines
 from tests.resilience.settings import Settings
 from tests.support.load import Load
 from tests.support.scenario.health import healthy, invocation, wait_until, whole
-from tests.support.scenario.hosts import NODES, PATIENCE, PLAN, SCENARIO, node_url, ssh
+from tests.support.scenario.hosts import LAB, NODES, PATIENCE, PLAN, SCENARIO, node_url, ssh
 from tests.support.scenario.playbooks import succeeds
 
 MACHINES = Machines(f"molecule-{SCENARIO}", PLAN)
@@ -120,11 +120,14 @@ def test_users_own_line_in_fstab_keeps_its_device_type_and_options():
     ]
 
 
-def test_hosts_are_rebooted_one_at_a_time(cluster):
-    before = [booted(node) for node in NODES]
+def test_only_the_named_host_is_rebooted(cluster):
+    """One host is enough: the next test boots them all, and the last one runs verify.yml."""
+    before = {node: booted(node) for node in NODES}
     with clients(cluster):
-        succeeds("restart", "-e", "minio_server_reboot=true")
-    assert not {booted(node) for node in NODES} & set(before)
+        succeeds(
+            "restart", "--limit", VICTIM, "-e", "minio_server_reboot=true", "--skip-tags", "verify"
+        )
+    assert [node for node in NODES if booted(node) != before[node]] == [VICTIM]
 
 
 def test_cluster_recovers_from_power_loss_on_all_hosts(cluster):
@@ -237,20 +240,23 @@ def test_standby_takes_the_vip_after_a_restart_of_its_bond():
             must(host, "systemctl", "start", KEEPALIVED)
 
 
-def test_replacing_a_host_loses_no_bucket_or_server_settings(cluster, bucket):
-    # Allow one retry, because the client's pooled connection to the host no longer works.
-    clients_of_nodes = {
-        node: cluster.boto3(node_url(node), retries={"max_attempts": 1}) for node in NODES
-    }
+def test_host_is_replaced_by_one_with_a_new_address_and_no_settings_are_lost(cluster, bucket):
+    def direct(node: str):
+        # Allow one retry, because the client's pooled connection to the host no longer works.
+        return cluster.boto3(node_url(node), retries={"max_attempts": 1})
+
+    clients_of_nodes = {node: direct(node) for node in NODES}
     settings = Settings(clients_of_nodes, cluster.mc, bucket)
+    spec = PLAN["hosts"][VICTIM]
     MACHINES.power_off(VICTIM)
-    for path in (
-        MACHINES.state / f"{VICTIM}.disk",
-        *MACHINES.images(VICTIM, PLAN["hosts"][VICTIM]),
-    ):
+    for path in (MACHINES.state / f"{VICTIM}.disk", *MACHINES.images(VICTIM, spec)):
         path.unlink()
-    MACHINES.start(VICTIM, PLAN["hosts"][VICTIM], MACHINES.image(), MACHINES.key())
-    MACHINES.wait(VICTIM)
+    spec["address"] = LAB[VICTIM]["ansible_host"] = "198.18.30.14"
+    MACHINES.up()
+    clients_of_nodes[VICTIM] = direct(VICTIM)
+    # The playbook's verification fails if two hosts hold the VIP, or a node resolves the old address.
     succeeds("replace_node", "-e", f"minio_topology_host={VICTIM}")
     wait_until("the cluster is healthy", whole, 300 * PATIENCE)
     assert settings.lost() == []
+    for node in NODES:
+        assert "198.18.30.13" not in must(node, "cat", "/etc/nginx/nginx.conf", "/etc/hosts")
