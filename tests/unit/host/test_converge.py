@@ -132,7 +132,7 @@ def test_failed_validation_shows_both_output_streams(tmp_path):
     """keepalived's message is on stdout, and its shell adds "Terminated" on stderr."""
     validate = "sh -c 'cat %s; expr 40 + 2 >&2; false'"
     found = run(files=[{"path": f"{tmp_path}/a", "content": "bad peer\n", "validate": validate}])
-    assert found["msg"].endswith("failed: bad peer\n42")
+    assert found["msg"].endswith("validation: bad peer\n42")
 
 
 def test_validate_command_gets_the_file_path_even_inside_a_quoted_shell_command(tmp_path):
