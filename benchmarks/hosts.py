@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure how long `site.yml` takes, as a Markdown table.
+"""Measure how long the everyday playbooks take, as a Markdown table.
 
-    PYTHONPATH=collections .venv/bin/python -m benchmarks.hosts 3 --against 7be67a1
+    PYTHONPATH=collections .venv/bin/python -m benchmarks.hosts 3 --against f5213566
 
-Installs a cluster on empty containers on this machine. Times the first run, and later runs that change
-nothing. Three nodes are also load balancers with a virtual IP, and the third runs the monitoring.
+Installs a cluster on empty containers on this machine. Times the first `site.yml`, and then each job.
+Only the rotation changes anything. Three nodes are also load balancers with a virtual IP, and the third runs the monitoring.
 `--against COMMIT` gives that commit its own hosts, and runs it in turns with this checkout.
 
 The containers share this machine's CPUs. Real hosts work in parallel, and only the controller's CPU time
@@ -31,6 +31,21 @@ from pathlib import Path
 
 from tests.releases import check_out
 from tests.resilience.cluster import ROOT, Cluster, run
+
+# Each job's playbook and arguments. ROUND stands for a number that grows, so the rotation must come last.
+JOBS = {
+    "`site.yml`": ("site",),
+    "`site.yml --check`": ("site", "--check"),
+    "`drift.yml`": ("drift", "--check", "--diff"),
+    "`configure.yml`": ("configure",),
+    "`verify.yml`": ("verify",),
+    "`status.yml`": ("status",),
+    "rotation of a user's key": (
+        "rotate_credentials",
+        "-e",
+        '{"minio_secret_generations": {"user:ocr": ROUND}}',
+    ),
+}
 
 
 def definition(nodes: int, network: str) -> dict[str, object]:
@@ -79,25 +94,39 @@ def bare_hosts(nodes: int, commit: str = "") -> Iterator[Cluster]:
             run(*lab, "down", name)
 
 
-def timed(cluster: Cluster) -> tuple[float, float]:
-    """Run site.yml once. Return the elapsed seconds and the controller's CPU seconds."""
+def timed(cluster: Cluster, *command: str) -> tuple[float, float]:
+    """Run a playbook once. Return the elapsed seconds and the controller's CPU seconds."""
     start, before = time.monotonic(), os.times()
-    cluster.play("site")
+    cluster.play(*command)
     took, after = time.monotonic() - start, os.times()
     computed = after.children_user + after.children_system
     computed -= before.children_user + before.children_system
-    print(f"{cluster.lab}: {took:.1f} s, CPU {computed:.1f} s", file=sys.stderr)
+    print(f"{cluster.lab} {command[0]}: {took:.1f} s, CPU {computed:.1f} s", file=sys.stderr)
     return took, computed
 
 
+def cells(clusters: list[Cluster], command: tuple[str, ...], rounds: int) -> str:
+    """Run a job on each cluster in turn. Return the medians of the times, and for two clusters the ratio of the CPU times."""
+    runs = [
+        [
+            timed(cluster, *(word.replace("ROUND", str(number)) for word in command))
+            for cluster in clusters
+        ]
+        for number in range(2, rounds + 2)
+    ]
+    shown = [f"{statistics.median(times):.1f}" for own in zip(*runs) for times in zip(*own)]
+    if len(clusters) == 2:
+        shown.append(f"{statistics.median(ours[1] / other[1] for ours, other in runs):.2f}")
+    return " | ".join(shown)
+
+
 def rows(nodes: int, commits: list[str], rounds: int) -> Iterator[str]:
-    """Yield one table row per commit: the duration of the first site.yml run, and the medians of the later runs, which change nothing."""
+    """Yield a table row for the installation, which is timed once, and one for each job."""
     with contextlib.ExitStack() as labs:
         clusters = [labs.enter_context(bare_hosts(nodes, commit)) for commit in commits]
-        runs = [[timed(cluster) for cluster in clusters] for _round in range(1 + rounds)]
-    for commit, (first, *later) in zip(commits, zip(*runs)):
-        took, computed = map(statistics.median, zip(*later))
-        yield f"| {nodes} | {commit or 'current'} | {first[0]:.0f} | {took:.0f} | {computed:.0f} |"
+        yield f"| {nodes} | first `site.yml` | {cells(clusters, ('site',), 1)} |"
+        for job, command in JOBS.items():
+            yield f"| {nodes} | {job} | {cells(clusters, command, rounds)} |"
 
 
 def main() -> None:
@@ -106,17 +135,19 @@ def main() -> None:
     )
     parser.add_argument("nodes", type=int, nargs="+")
     parser.add_argument("--against", metavar="COMMIT", help="a version to compare with")
-    parser.add_argument("--rounds", type=int, default=3, help="runs that change nothing")
+    parser.add_argument("--rounds", type=int, default=3, help="runs of each job")
     given = parser.parse_args()
     # Set up the environment as `make` does: .venv's tools on PATH, and Python's bytecode cache enabled.
     os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     run(sys.executable, "-m", "tests.run", "binaries")
     print(f"{platform.machine()}, {os.cpu_count()} cores\n")
-    print("| hosts | version | first run, s | no changes, s | controller's CPU for that, s |")
-    print("|---|---|---|---|---|")
+    columns = ["hosts", "job", "s", "CPU, s"]
+    if given.against:
+        columns += [f"{given.against}, s", "its CPU, s", "ratio of CPU"]
+    print(f"| {' | '.join(columns)} |\n{'|---' * len(columns)}|")
     for nodes in given.nodes:
-        for row in rows(nodes, [given.against, ""] if given.against else [""], given.rounds):
+        for row in rows(nodes, ["", given.against] if given.against else [""], given.rounds):
             print(row, flush=True)
 
 
