@@ -18,6 +18,8 @@
 
 - name: Show pending work for unreachable hosts
   ansible.builtin.import_playbook: _end.yml
+  vars:
+    __minio_deploys_all: true
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml

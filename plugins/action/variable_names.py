@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fails if a variable or tag is misspelt. It runs on the controller, and connects to no host."""
+"""Fails if Ansible is too old, or a variable or tag is misspelt. It connects to no host."""
 
 from __future__ import annotations
 
@@ -26,6 +26,11 @@ ADVICE = (
     "If a variable is your own, rename it, for example to my_minio_NAME. Ours are listed in "
     "docs/reference/variables.md, and the renamed and removed ones in the changelog."
 )
+TOO_OLD = (
+    "Nothing was changed. This is ansible-core {}, and the collection needs 2.19 or later, which "
+    "needs Python 3.11 or later. In the collection's folder, run: python3.11 -m venv --clear .venv "
+    "&& . .venv/bin/activate && pip install ansible -r requirements.txt"
+)
 
 
 class ActionModule(ActionBase):
@@ -36,6 +41,9 @@ class ActionModule(ActionBase):
     ) -> dict[str, Any]:
         result = {**super().run(tmp, task_vars), "changed": False}
         variables = task_vars or {}
+        version = variables["ansible_version"]
+        if (version["major"], version["minor"]) < (2, 19):
+            return {**result, "failed": True, "msg": TOO_OLD.format(version["full"])}
         groups, hostvars = variables["groups"], variables["hostvars"]
         members = [host for group in GROUPS for host in groups.get(group, [])]
         hosts = {host: set(hostvars[host]) for host in {*members, *variables["ansible_play_hosts"]}}

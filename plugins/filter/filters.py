@@ -44,7 +44,7 @@ FILTERS = {
     "grafana_state": "plugin_utils._monitoring.grafana.state",
     "heal_report": "plugin_utils._topology.maintenance.heal_report",
     "healer_files": "plugin_utils._server.node.healer_files",
-    "host_addresses": "plugin_utils._network.addresses.host_addresses",
+    "host_addresses": "plugin_utils._network.addresses.gathered_addresses",
     "host_certificates": "plugin_utils._tls.private_ca.host_certificates",
     "host_due_tasks": "plugin_utils._host.plan.due_tasks",
     "host_facts_query": "plugin_utils._host.plan.facts_query",

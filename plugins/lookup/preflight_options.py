@@ -66,6 +66,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.written i
     answer,
     duplicates,
 )
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.digest import digest
 
 
 class Resolved(Mapping[str, Any]):
@@ -98,4 +99,6 @@ class LookupModule(LookupBase):
             ]
         if kwargs.get("role"):
             return [{name: resolved[name] for name in specs()[kwargs["role"]]}]
-        return [collect(resolved, written)]
+        found = collect(resolved, written)
+        groups, skipped = written.get("groups", {}), written.get("ansible_skip_tags", ())
+        return [{**found, "digest": digest(found, groups, skipped)}]

@@ -43,9 +43,9 @@ from typing import Any
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.derive import GENERATIONS
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.digest import OWN_ACCOUNTS
 
 OWN = ("root", "encryption", "prometheus", "prometheus-salt", "grafana", "backup")
-ACCOUNTS = ("user:prometheus", "user:oracle1-backup")
 _LOOKUP = re.compile(r"""oracle1\.minio\.secret['"]((?:\s*,\s*['"][^'"]*['"])+)""")
 
 
@@ -56,7 +56,7 @@ class LookupModule(LookupBase):
         variables = variables or {}
         given = set(map(str, self._templar.template(variables.get(GENERATIONS)) or ()))
         hosts = variables["groups"]["all"]
-        known = {*OWN, *ACCOUNTS, *map(str, terms), *(f"vpn:{host}" for host in hosts)}
+        known = {*OWN, *OWN_ACCOUNTS, *map(str, terms), *(f"vpn:{host}" for host in hosts)}
         if given - known:
             for values in (variables, *map(variables["hostvars"].raw_get, hosts)):
                 own = [value for name, value in values.items() if name not in ("hostvars", "vars")]

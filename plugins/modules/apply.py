@@ -287,6 +287,12 @@ kept:
     reason:
       description: Why the object is still needed.
       type: str
+kept_users:
+  description: The users that O(prune_keep) names, and that existed before the task.
+  returned: when O(prune_keep) is given and RV(observation.identities=export)
+  type: list
+  elements: str
+  version_added: 2.0.0
 unlisted:
   description: Accounts, groups, keys, attached policies and anonymous access that the manifest
     does not grant, and that this task leaves.

@@ -57,6 +57,10 @@ member:
       description: Whether the host is marked as one of a drill's test cluster.
       type: bool
       version_added: 2.0.0
+    deployed:
+      description: The digest of the variables that were last deployed here, or an empty string.
+      type: str
+      version_added: 2.0.0
     parts:
       description:
         - Components that the host runs, out of V(load_balancer), V(watchdog), V(monitoring),

@@ -133,7 +133,7 @@ def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
         deferred.append({"src": terms[0], "options": json.loads(json.dumps(options))})
         return [f"<template {len(deferred) - 1}>"]
 
-    with mock.patch.object(type(lookup_loader.get("ansible.builtin.template")), "run", defer):
+    with mock.patch.object(type(lookup_loader.get("oracle1.minio.template")), "run", defer):
         files = evaluate("files | selectattr('path', 'eq', path)", given)
     for file in files:
         text = file.get("content") or file.get("secret") or json.dumps(file)
@@ -144,7 +144,7 @@ def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
 
 def template(variables: Data, src: str, options: Data) -> str:
     given = {**variables, "src": src, "options": options}
-    return evaluate("lookup('ansible.builtin.template', src, **options)", given)
+    return evaluate("lookup('oracle1.minio.template', src, **options)", given)
 
 
 class HostVars(Mapping[str, Any]):
@@ -158,10 +158,6 @@ class HostVars(Mapping[str, Any]):
         if name in self.inventory:
             return self.inventory[name]
         return self.run.stored(name, self.earlier[name], self.host)
-
-    def __deepcopy__(self, memo: object) -> HostVars:
-        """The lookup `template` copies all variables, but not Ansible's `hostvars`."""
-        return self
 
     def __iter__(self) -> Iterator[str]:
         return iter({**self.earlier, **self.inventory})

@@ -16,7 +16,6 @@ usual:
     ansible_run_tags: [all]
     ansible_skip_tags: []
     ansible_verbosity: 0
-    ansible_version: {major: 2, minor: 19}
     ansible_inventory_sources: [/project/inventory]
     inventory_file: /project/inventory/hosts.yml
     inventory_dir: /project/inventory
@@ -40,7 +39,9 @@ usual:
                          certificates: {ca: "", extra: "", certificate: "", key_is_newer: false, authorities: [], files: []}}}
     host_refresh: {deferred: false}
     manifest_info: {manifest: {buckets: [], service_accounts: [{access_key: old, user: ocr}]}}
-    member_info: {member: {record: {}, written: 0, nodes: [], installed: false, parts: [], backup: {host: "", timer: false, metrics: false, unreported: false}}}
+    member_info:
+      member: {record: {}, written: 0, nodes: [], installed: false, deployed: "", parts: [],
+               backup: {host: "", timer: false, metrics: false, unreported: false}}
     port_probe: {all_open: true}
     restore: {restore: {problems: [], restart_needed: false}}
     running_servers_info: {servers: []}

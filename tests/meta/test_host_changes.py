@@ -18,6 +18,7 @@ PARTIAL = {
 UNRELATED = {
     "minio_configure": "the manifest names no hosts",
     "report_pending | Compare the server's files with the inventory": "it needs a node that is down",
+    "Record which variables are deployed": "without that record, a rotation deploys everything",
 }
 # replace_node.yml runs these roles only on the new host. It has the old one's name and address.
 REPLACED_ONLY = {"minio_tls", "minio_server", "minio_lb"}

@@ -148,6 +148,7 @@ def test_user_excluded_from_pruning_is_kept_with_its_policies(run):
     result = prune(run, desired)
     assert removed(result) == set() and "user stray" not in kept(result)
     assert kept(result)["user parent"] == "service_account of-parent needs it"
+    assert result["kept_users"] == ["stray"]
 
 
 @pytest.mark.nightly

@@ -10,7 +10,7 @@ import ssl
 
 from tests.support.collection.credentials import forget_retired, secret
 from tests.support.scenario.hosts import API, LAB, NODES, ssh
-from tests.support.scenario.playbooks import interrupt, play
+from tests.support.scenario.playbooks import Run, interrupt, play, succeeds
 
 ACCOUNTS = ["-e", '{"minio_accounts": [{"access_key": "device-1", "successor": "device-2"}]}']
 ROTATE = [
@@ -37,6 +37,30 @@ def password_of(node: str) -> str:
 
 def certificates() -> list[str]:
     return [ssl.get_server_certificate((LAB[node]["ansible_host"], API)) for node in NODES]
+
+
+def deploys(run: Run) -> bool:
+    return any("minio_server" in task["task"]["name"] for task in run.tasks)
+
+
+def test_rotation_deploys_only_if_a_host_needs_another_credential(cluster):
+    def rotate(**generations: int) -> Run:
+        given = json.dumps({"minio_secret_generations": generations})
+        return succeeds("rotate_credentials", "-e", given)
+
+    succeeds("site")
+    assert not deploys(rotate(**{"user:ocr": 2}))
+    assert cluster.refusals("ocr", secret("user:ocr", 2)) == {""}
+    assert cluster.refusals("ocr", secret("user:ocr")) == {"SignatureDoesNotMatch"}
+
+    # The variables are again those of the last site.yml, but the monitor has another password.
+    succeeds("monitoring", "-e", "minio_prometheus_web_password=only-for-one-run")
+    run = rotate(**{"user:ocr": 2})
+    assert deploys(run) and any("minio_prometheus" in name for name in run.changed())
+
+    # Restore the original key for later tests.
+    forget_retired(lambda *argv: cluster.mc(*argv).stdout)
+    assert not deploys(rotate())
 
 
 def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket):
@@ -99,6 +123,7 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
 
     run = play("rotate_credentials", *ROTATE, "-e", "minio_accounts_retire=true")
     assert run.status == 0, run.text[-3000:]
+    assert not deploys(run)
     assert cluster.refusals("device-1", "device-secret") == {
         "InvalidAccessKeyId"
     } and cluster.refusals(*successor) == {""}

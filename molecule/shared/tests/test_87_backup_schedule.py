@@ -39,7 +39,8 @@ def test_verify_notices_a_lost_timer_and_a_stopped_watchdog():
 def test_schedule_of_a_release_without_records_comes_back():
     for node in NODES:
         assert not ssh(node, "rm", RECORD).returncode
-    succeeds("site", *ONLY)
+    # With the manifest, whose task tells the role which accounts exist.
+    succeeds("site", "--tags", "configure,backup")
     assert timers() == [NODES[0]]
     eventually(lambda: ".json" in ssh(NODES[0], "ls", "/var/backups/minio").stdout, 60)
     assert succeeds("site", *ONLY).changed() == []

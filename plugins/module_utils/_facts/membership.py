@@ -18,6 +18,7 @@ from .running_servers import expand
 
 RECORD = "/etc/oracle1-minio-members.json"
 DRILL = "/etc/oracle1-minio-drill"
+DEPLOYED = "/run/oracle1-minio-deployed"
 KEEPALIVED = "/etc/keepalived/minio_lb.conf"
 BACKUP_HOST = "/etc/oracle1-minio-backup-host"
 BACKUP_TIMER = "oracle1-minio-backup.timer"
@@ -39,6 +40,7 @@ def found() -> dict[str, Any]:
         "pools": pools if ours else [],
         "installed": ours and bool(pools),
         "drill": os.path.exists(DRILL),
+        "deployed": system.read_text(DEPLOYED).strip(),
         "parts": parts(),
         "vip": vip(system.read_text(KEEPALIVED)),
         "backup": backup(),

@@ -381,6 +381,8 @@ def run() -> None:
     result["requests"] = client.requests if client else {"reads": 0, "writes": 0}
     if pruning.kinds:
         result["kept"] = pruning.kept
+    if params["prune_keep"] and source and source.identities is not None:
+        result["kept_users"] = [name for name in source.identities["users.json"] if name in foreign]
     if audits:
         result["unlisted"] = [{**one, "drift": params["unlisted"] == "drift"} for one in unlisted]
     if module._diff:

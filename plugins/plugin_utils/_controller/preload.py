@@ -4,17 +4,20 @@
 """Preloads plugins and data in Ansible's main process, so that tasks start faster.
 
 Ansible forks a worker for each task and host, and does not cache the bytecode of collections.
-Workers inherit everything that the main process has loaded. The main process templates task names,
-so the first preflight task calls this filter in its name. It affects only speed.
+Workers inherit everything that the main process has loaded. The main process evaluates the
+conditions of `meta` tasks, so the role minio_cluster calls this filter in one. It affects only
+speed.
 """
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import gc
 from importlib import import_module
 from typing import TypeVar
 
+from ansible.errors import AnsibleError
 from ansible.plugins.loader import lookup_loader, test_loader
 
 from .._common.tables import table
@@ -25,11 +28,11 @@ T = TypeVar("T")
 # The lookups and Python modules to preload, because several tasks of site.yml use them.
 LOOKUPS = (
     "ansible.builtin.file",
-    "ansible.builtin.template",
     "oracle1.minio.authority",
     "oracle1.minio.certificate_files",
     "oracle1.minio.preflight_options",
     "oracle1.minio.secret",
+    "oracle1.minio.template",
 )
 CODE = (
     ".._topology.drive_plan",
@@ -52,7 +55,9 @@ CODE = (
 
 def preload(value: T) -> T:
     """Load plugins ahead of their use, as a side effect of a filter that returns its input."""
-    _load()
+    # If a library is missing, the task that needs it says so.
+    with contextlib.suppress(ImportError, AnsibleError):
+        _load()
     return value
 
 

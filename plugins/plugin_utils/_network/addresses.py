@@ -108,6 +108,28 @@ def host_addresses(
     return result
 
 
+def gathered_addresses(
+    members: Iterable[str],
+    hostvars: Mapping[str, Mapping[str, Any]],
+    registered: str,
+    only: Container[str] | None = None,
+    **options: Any,
+) -> dict[str, list[str]]:
+    """`host_addresses` of the members, or of `only` some, with the DNS results of all members.
+
+    `registered`: the variable that has each host's result of the module host_facts.
+    """
+    # Ansible collects a host's variables again at each access to `hostvars`.
+    variables = {host: hostvars[host] for host in members}
+    answers = (
+        answer
+        for its in variables.values()
+        for answer in its.get(registered, {}).get("facts", {}).get("peers", [])
+    )
+    hosts = [host for host in variables if only is None or host in only]
+    return host_addresses(hosts, variables, answers, **options)
+
+
 def _in_vpn(variables: Mapping[str, Any]) -> bool:
     return peer_address(variables) != peer_address(variables, True)
 

@@ -24,6 +24,7 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   when:
     - __minio_backup_is_off or not __minio_backup_is_recorded
+    - __minio_possible_accounts | intersect([__minio_backup_account, __minio_backup_former]) | length > 0
     # A controller without a way to the API skips that tag.
     - "'configure' not in ansible_skip_tags"
 

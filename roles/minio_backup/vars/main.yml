@@ -33,9 +33,9 @@ __minio_backup_files:
     secret: "{{ __minio_backup_settings | combine({'offsite': minio_backup_offsite} if __minio_backup_copies_offsite else {}) | to_nice_json }}\n"
     mode: "0600"
   - path: /etc/systemd/system/{{ __minio_backup_unit }}.service
-    content: "{{ lookup('ansible.builtin.template', 'service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"
   - path: "{{ __minio_backup_timer_file }}"
-    content: "{{ lookup('ansible.builtin.template', 'timer.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'timer.j2') }}"
 __minio_backup_stopped: [{name: "{{ __minio_backup_unit }}.timer", state: stopped}]
 __minio_backup_removed:
   - {path: "{{ __minio_backup_program_dir }}", state: absent}

@@ -64,8 +64,14 @@ __minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars)
 # The private CA: its key, its certificate and the bundle to trust. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
 __minio_tls_ca: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
 
+# Removes the digest that playbooks/_end.yml records. A run does this before it gives a host other credentials.
+__minio_undeployed: [{path: /run/oracle1-minio-deployed, state: absent}]
+
 # The monitoring and backup accounts and their policies, also those of linked sites. Roles manage them, so they are never pruned.
 __minio_own_accounts: [prometheus, oracle1-prometheus, oracle1-prometheus-*, oracle1-backup, oracle1-backup-*]
+# The users among them that may exist. If the role minio_configure has just read all users, no other role needs to look for a missing one.
+__minio_possible_accounts: >-
+  {{ hostvars[__minio_servers[0]].__minio_configure_applied.kept_users | default(['prometheus', 'oracle1-backup']) }}
 
 # Connection options for all modules that call the S3 or admin API.
 __minio_api:
@@ -125,9 +131,7 @@ __minio_peer_query: "{{ __minio_hosts | oracle1.minio.host_facts_query(hostvars,
 # The IP addresses of each host (plugins/plugin_utils/_network/addresses.py), from the facts and the DNS results of all hosts.
 __minio_addresses: "{{ __minio_hosts | oracle1.minio.host_addresses(hostvars, **__minio_address_inputs) }}"
 __minio_address_inputs:
-  answers: >-
-    {{ __minio_hosts | map('extract', hostvars)
-    | map(attribute='__minio_preflight_host.facts.peers' if __minio_preflight_host is defined else '__minio_host_state.facts.peers', default=[]) | flatten }}
+  registered: "{{ '__minio_preflight_host' if __minio_preflight_host is defined else '__minio_host_state' }}"
   # Only the nodes need to have minio_server_manage_hosts_file.
   written: >-
     {{ __minio_servers if __minio_names_are_written or hostvars[__minio_servers | first].minio_server_manage_hosts_file | default(false) | bool else [] }}

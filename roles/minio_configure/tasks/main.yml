@@ -18,7 +18,8 @@
   when: __minio_configure_restart
 
 - name: Apply the objects that needed the restart
-  ansible.builtin.import_tasks: reconcile.yml
+  # A skipped import would overwrite the registered result, which later roles read.
+  ansible.builtin.include_tasks: reconcile.yml
   when:
     - not ansible_check_mode
     - __minio_configure_restart

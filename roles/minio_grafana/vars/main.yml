@@ -58,8 +58,8 @@ __minio_grafana_files:
   - {path: "{{ minio_grafana_dashboards_dir }}", state: directory}
   - "{{ __minio_grafana_own_files if minio_grafana_install | bool else [] }}"
   - "{{ (role_path ~ '/files/dashboards') | oracle1.minio.grafana_dashboards | oracle1.minio.files_in(minio_grafana_dashboards_dir, 'content', '0640') }}"
-  - {path: "{{ __minio_grafana_provider }}", content: "{{ lookup('ansible.builtin.template', 'provider.yml.j2') }}", mode: "0640"}
-  - {path: "{{ __minio_grafana_sources }}", secret: "{{ lookup('ansible.builtin.template', 'source.yml.j2') }}", mode: "0640"}
+  - {path: "{{ __minio_grafana_provider }}", content: "{{ lookup('oracle1.minio.template', 'provider.yml.j2') }}", mode: "0640"}
+  - {path: "{{ __minio_grafana_sources }}", secret: "{{ lookup('oracle1.minio.template', 'source.yml.j2') }}", mode: "0640"}
 __minio_grafana_account:
   name: grafana
   group: "{{ minio_grafana_group }}"

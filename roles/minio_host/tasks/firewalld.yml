@@ -6,7 +6,7 @@
     group: root
     files:
       - path: /etc/firewalld/services/{{ __minio_firewalld_service }}.xml
-        content: "{{ lookup('ansible.builtin.template', 'firewalld.xml.j2') }}"
+        content: "{{ lookup('oracle1.minio.template', 'firewalld.xml.j2') }}"
 
 # firewalld is reloaded if the ports that it has loaded differ from the wanted ones. Unlike a handler, this also catches a reload
 # that an interrupted run missed.

@@ -33,7 +33,7 @@ __minio_host_inputs:
 # The addresses at which this host must reach each host of the play. With the VPN, that is the VPN address alone.
 __minio_host_probed: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map('oracle1.minio.peer_address') | batch(1)))
-  if minio_vpn | bool else ansible_play_hosts | intersect(__minio_hosts) | oracle1.minio.host_addresses(hostvars, sources=false, **__minio_address_inputs) }}
+  if minio_vpn | bool else __minio_hosts | oracle1.minio.host_addresses(hostvars, only=ansible_play_hosts, sources=false, **__minio_address_inputs) }}
 __minio_host_ports_remedy: >-
   Allow these connections in the firewalls of the hosts, of the network and of the cloud (docs/firewall.md), and run the playbook again.
   With firewalld, check minio_firewall_zones.
@@ -45,8 +45,8 @@ __minio_ufw_application: /etc/ufw/applications.d/{{ __minio_firewalld_service }}
 # Allow rules of the nftables firewall, and the hosts whose address is unknown.
 __minio_firewall: >-
   {{ __minio_addresses | oracle1.minio.host_firewall(__minio_host_services, minio_lb_address, minio_server_networks, minio_admin_networks) }}
-__minio_firewall_text: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
-__minio_firewall_service: "{{ lookup('ansible.builtin.template', 'firewall.service.j2') }}"
+__minio_firewall_text: "{{ lookup('oracle1.minio.template', 'firewall.nft.j2') }}"
+__minio_firewall_service: "{{ lookup('oracle1.minio.template', 'firewall.service.j2') }}"
 __minio_firewall_name: "rules_{{ (__minio_firewall_text ~ __minio_firewall_service) | hash('sha1') }}"
 __minio_firewall_file: /etc/minio-firewall.nft
 __minio_firewall_unit: minio-firewall.service

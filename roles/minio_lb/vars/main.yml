@@ -140,25 +140,25 @@ __minio_lb_files:
   - path: "{{ __minio_lb_drop_in | dirname }}"
     state: directory
   - path: "{{ __minio_lb_drop_in }}"
-    content: "{{ lookup('ansible.builtin.template', 'drop-in.conf.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2') }}"
   - path: /etc/systemd/system/{{ __minio_lb_socket_unit }}
-    content: "{{ lookup('ansible.builtin.template', 'minio-lb.socket.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'minio-lb.socket.j2') }}"
   - path: "{{ __minio_lb_hold_program }}"
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_hold.py', rstrip=false) }}"
   - path: /etc/systemd/system/{{ __minio_lb_hold_unit }}
-    content: "{{ lookup('ansible.builtin.template', 'hold.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'hold.service.j2') }}"
   - path: "{{ __minio_lb_disk_program }}"
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_disk.py', rstrip=false) }}"
   - path: "{{ __minio_lb_disk_unit }}.service"
-    content: "{{ lookup('ansible.builtin.template', 'disk.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'disk.service.j2') }}"
   - path: "{{ __minio_lb_disk_unit }}.timer"
-    content: "{{ lookup('ansible.builtin.template', 'disk.timer.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'disk.timer.j2') }}"
   - path: "{{ __minio_lb_drained_dir }}"
     state: directory
   - path: "{{ __minio_lb_settings_file }}"
     content: "{{ (__minio_lb_settings | to_nice_json ~ '\n') | string }}"
   - path: /etc/nginx/nginx.conf
-    content: "{{ lookup('ansible.builtin.template', 'nginx.conf.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'nginx.conf.j2') }}"
     validate: nginx -t -q -c %s
 __minio_lb_nginx:
   name: nginx.service
@@ -176,7 +176,7 @@ __minio_lb_address_files:
   - path: "{{ __minio_lb_address_config | dirname }}"
     state: directory
   - path: "{{ __minio_lb_address_config }}"
-    content: "{{ lookup('ansible.builtin.template', 'keepalived.conf.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'keepalived.conf.j2') }}"
     # keepalived --config-test has no useful exit status, so any output counts as an error.
     validate: sh -c '! keepalived --config-test --use-file %s 2>&1 | grep .'
   - path: "{{ __minio_lb_leave_program }}"
@@ -189,11 +189,11 @@ __minio_lb_address_files:
   - path: "{{ __minio_lb_watch_program }}"
     content: "{{ lookup('ansible.builtin.file', 'minio_lb_watch.py', rstrip=false) }}"
   - path: /etc/systemd/system/{{ __minio_lb_watch_unit }}
-    content: "{{ lookup('ansible.builtin.template', 'watch.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'watch.service.j2') }}"
   - path: /etc/systemd/system/{{ __minio_lb_address_unit }}
-    content: "{{ lookup('ansible.builtin.template', 'address.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'address.service.j2') }}"
   - path: /etc/systemd/system/{{ __minio_lb_clients_unit }}
-    content: "{{ lookup('ansible.builtin.template', 'clients.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'clients.service.j2') }}"
 # needrestart comes with Ubuntu, and can be installed on Debian at any time.
 __minio_lb_needrestart_file: /etc/needrestart/conf.d/minio_lb.conf
 __minio_lb_needrestart_files:
@@ -225,8 +225,8 @@ __minio_lb_acme_files:
   - path: "{{ __minio_lb_acme_dir }}/order.json"
     content: "{{ ({'url': minio_lb_acme_url, 'email': minio_lb_acme_email, 'names': minio_lb_acme_names} | to_nice_json ~ '\n') | string }}"
   - {path: "{{ __minio_lb_acme_program }}", content: "{{ lookup('ansible.builtin.file', 'minio_lb_acme.py', rstrip=false) }}"}
-  - {path: "{{ __minio_lb_acme_unit }}.service", content: "{{ lookup('ansible.builtin.template', 'acme.service.j2') }}"}
-  - {path: "{{ __minio_lb_acme_unit }}.timer", content: "{{ lookup('ansible.builtin.template', 'acme.timer.j2') }}"}
+  - {path: "{{ __minio_lb_acme_unit }}.service", content: "{{ lookup('oracle1.minio.template', 'acme.service.j2') }}"}
+  - {path: "{{ __minio_lb_acme_unit }}.timer", content: "{{ lookup('oracle1.minio.template', 'acme.timer.j2') }}"}
 
 __minio_lb_ciphers: >-
   ECDHE-ECDSA-AES128-GCM-SHA256:ECDHE-RSA-AES128-GCM-SHA256:ECDHE-ECDSA-AES256-GCM-SHA384:ECDHE-RSA-AES256-GCM-SHA384:ECDHE-ECDSA-CHACHA20-POLY1305:ECDHE-RSA-CHACHA20-POLY1305

@@ -95,6 +95,10 @@ argument_specs:
       __minio_members_changed:
         description: Set by remove_pool.yml, to query the hosts again after it has removed the pool.
         type: bool
+  deployed:
+    short_description: Internal. Take the run lock, and find out whether the hosts have today's variables
+    description: For the roles and playbooks of this collection.
+    options: {}
   leavers:
     short_description: Internal. Add hosts with components to remove to the group minio_leaving
     description: For the roles and playbooks of this collection.

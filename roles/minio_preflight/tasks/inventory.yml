@@ -1,10 +1,5 @@
 ---
-- name: inventory | Check the version of Ansible
-  ansible.builtin.import_tasks: version.yml
-
-# The filter `preload` in the task name imports our plugins, to speed up later tasks. Ansible evaluates task names in its main
-# process, so the workers that it forks inherit the imports.
-- name: "inventory | Count the nodes: {{ groups['minio_server'] | default([]) | length | oracle1.minio.preload }}"
+- name: inventory | Count the nodes
   ansible.builtin.assert:
     that: groups['minio_server'] | default([]) | length > 0
     quiet: true

@@ -6,9 +6,6 @@
     # A change through the API can restart the nodes, so a drill always checks whose they are.
     - minio_lock | bool or __minio_preflight_needs != 'api' or minio_drill | bool
   block:
-    - name: members | Check the version of Ansible
-      ansible.builtin.import_tasks: version.yml
-
     - name: members | Query the hosts
       ansible.builtin.import_tasks: survey.yml
 
@@ -38,6 +35,22 @@
       when:
         - inventory_hostname in __minio_preflight_members.down
         - __minio_preflight_needs != 'api'
+
+    - name: members | Remove the digest of other variables
+      oracle1.minio.host:
+        files: "{{ __minio_undeployed }}"
+      become: true
+      delegate_to: "{{ __minio_preflight_member }}"
+      loop: "{{ ansible_play_hosts if __minio_preflight_changes and __minio_preflight_needs != 'api' else [] }}"
+      loop_control:
+        loop_var: __minio_preflight_member
+        label: "{{ __minio_preflight_member }}"
+      run_once: true # noqa: run-once[task] mostly skipped, and one process is cheaper than one for each host
+      changed_when: false
+      diff: false
+      when: >-
+        hostvars[__minio_preflight_member].__minio_member.member.deployed | default('')
+        not in ['', hostvars[__minio_preflight_member].__minio_preflight_secrets.options.digest | default('')]
 
     - name: members | Store the cluster membership for later plays
       ansible.builtin.set_fact:

@@ -24,8 +24,10 @@
     rolespec_validate: false
   vars:
     __minio_retired: {user: prometheus}
-  # A monitor that this run leaves out still has the token of that account.
-  when: __minio_monitors is subset(ansible_play_hosts)
+  when:
+    - "'prometheus' in __minio_possible_accounts"
+    # A monitor that this run leaves out still has the token of that account.
+    - __minio_monitors is subset(ansible_play_hosts)
 
 - name: Configure and start the monitoring services
   ansible.builtin.import_tasks: service.yml

@@ -51,7 +51,7 @@ __minio_prometheus_unpackaged:
     - {path: "{{ __minio_prometheus_dir }}", state: directory}
     - {path: /etc/systemd/system/prometheus.service, content: "{{ __minio_prometheus_unit }}"}
     - {path: /etc/systemd/system/prometheus-alertmanager.service, content: "{{ __minio_prometheus_unit }}"}
-__minio_prometheus_unit: "{{ lookup('ansible.builtin.template', 'unit.service.j2') }}"
+__minio_prometheus_unit: "{{ lookup('oracle1.minio.template', 'unit.service.j2') }}"
 
 __minio_prometheus_targets: >-
   {{ inventory_hostname | oracle1.minio.prometheus_targets(hostvars, __minio_servers, __minio_balancers, __minio_monitors, __minio_addresses) }}
@@ -148,7 +148,7 @@ __minio_prometheus_alertmanager_inputs:
 __minio_prometheus_alertmanager_file: >-
   {{ {'path': __minio_prometheus_dir ~ '/alertmanager.yml', 'group': 'prometheus', 'mode': '0640',
   'validate': __minio_prometheus_bin ~ '/amtool check-config %s',
-  'secret' if __minio_prometheus_plan.secrets_inside else 'content': lookup('ansible.builtin.template', 'alertmanager.yml.j2')} }}
+  'secret' if __minio_prometheus_plan.secrets_inside else 'content': lookup('oracle1.minio.template', 'alertmanager.yml.j2')} }}
 
 __minio_prometheus_secret_contents: >-
   {{ {'web-password': minio_prometheus_web_password} | combine(__minio_prometheus_alertmanager.secrets) }}
@@ -234,18 +234,18 @@ __minio_prometheus_host_files:
   - path: "{{ __minio_prometheus_collector_config }}"
     content: "{{ (__minio_prometheus_collector_inputs | oracle1.minio.prometheus_collector | to_nice_json ~ '\n') | string }}"
   - path: "{{ __minio_prometheus_collector_units[0] }}"
-    content: "{{ lookup('ansible.builtin.template', 'collect.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'collect.service.j2') }}"
   - path: "{{ __minio_prometheus_collector_units[1] }}"
-    content: "{{ lookup('ansible.builtin.template', 'collect.timer.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'collect.timer.j2') }}"
   - {path: /etc/systemd/system/prometheus-node-exporter.service.d, state: directory}
   - path: /etc/systemd/system/prometheus-node-exporter.service.d/oracle1_minio.conf
-    content: "{{ lookup('ansible.builtin.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_exporter_service}) }}"
+    content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_exporter_service}) }}"
 # The files with secrets that this role installs on the monitoring hosts.
 __minio_prometheus_secret_files:
   - {path: "{{ __minio_prometheus_secrets_dir }}", state: directory, mode: "0750"}
   - "{{ __minio_prometheus_secret_contents | oracle1.minio.files_in(__minio_prometheus_secrets_dir, 'secret', '0640') }}"
   - path: "{{ __minio_prometheus_web_file }}"
-    secret: "{{ lookup('ansible.builtin.template', 'web.yml.j2') }}"
+    secret: "{{ lookup('oracle1.minio.template', 'web.yml.j2') }}"
     mode: "0640"
     validate: "{{ __minio_prometheus_bin }}/promtool check web-config %s"
   - "{{ __minio_prometheus_alertmanager_file if __minio_prometheus_plan.secrets_inside else [] }}"
@@ -254,18 +254,18 @@ __minio_prometheus_secret_files:
 __minio_prometheus_monitor_files:
   - {path: /etc/systemd/system/prometheus.service.d, state: directory}
   - path: /etc/systemd/system/prometheus.service.d/oracle1_minio.conf
-    content: "{{ lookup('ansible.builtin.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_service}) }}"
+    content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_service}) }}"
   - {path: /etc/systemd/system/prometheus-alertmanager.service.d, state: directory}
   - path: /etc/systemd/system/prometheus-alertmanager.service.d/oracle1_minio.conf
-    content: "{{ lookup('ansible.builtin.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_alertmanager_service}) }}"
+    content: "{{ lookup('oracle1.minio.template', 'drop-in.conf.j2', template_vars={'service': __minio_prometheus_alertmanager_service}) }}"
   - {path: "{{ __minio_prometheus_assets }}", state: directory}
   - path: "{{ __minio_prometheus_assets }}/runbook.html"
     content: "{{ lookup('ansible.builtin.file', 'runbook.html', rstrip=false) }}"
   - path: "{{ __minio_prometheus_rules_file }}"
-    content: "{{ lookup('ansible.builtin.template', 'rules.yml.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'rules.yml.j2') }}"
     validate: "{{ __minio_prometheus_bin }}/promtool check rules %s"
   - path: "{{ __minio_prometheus_dir }}/prometheus.yml"
-    content: "{{ lookup('ansible.builtin.template', 'prometheus.yml.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'prometheus.yml.j2') }}"
     group: prometheus
     mode: "0640"
     validate: "{{ __minio_prometheus_bin }}/promtool check config %s"

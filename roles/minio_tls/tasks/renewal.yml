@@ -12,8 +12,8 @@
         state: *state
         content: "{{ __minio_tls_status.schedule if __minio_tls_renews else '' }}"
         mode: "0600"
-      - {path: /etc/systemd/system/minio-renew.service, state: *state, content: "{{ lookup('ansible.builtin.template', 'minio-renew.service.j2') }}"}
-      - {path: /etc/systemd/system/minio-renew.timer, state: *state, content: "{{ lookup('ansible.builtin.template', 'minio-renew.timer.j2') }}"}
+      - {path: /etc/systemd/system/minio-renew.service, state: *state, content: "{{ lookup('oracle1.minio.template', 'minio-renew.service.j2') }}"}
+      - {path: /etc/systemd/system/minio-renew.timer, state: *state, content: "{{ lookup('oracle1.minio.template', 'minio-renew.timer.j2') }}"}
     units:
       - {name: minio-renew.timer, state: "{{ 'started' if __minio_tls_renews else 'stopped' }}"}
   diff: false

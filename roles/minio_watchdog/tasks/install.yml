@@ -12,10 +12,10 @@
         content: "{{ lookup('ansible.builtin.file', 'minio_watchdog.py', rstrip=false) }}"
         mode: "0755"
       - path: "{{ __minio_watchdog_settings }}"
-        content: "{{ lookup('ansible.builtin.template', 'settings.json.j2') | string }}"
+        content: "{{ lookup('oracle1.minio.template', 'settings.json.j2') | string }}"
         validate: python3 -m json.tool %s
       - path: "{{ __minio_watchdog_unit_file }}"
-        content: "{{ lookup('ansible.builtin.template', 'minio-watchdog.service.j2') }}"
+        content: "{{ lookup('oracle1.minio.template', 'minio-watchdog.service.j2') }}"
     units:
       - name: "{{ __minio_watchdog_unit }}"
   register: __minio_watchdog_kept

@@ -12,9 +12,11 @@ import string
 import subprocess
 import sys
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.action import variable_names
 from ansible_collections.oracle1.minio.plugins.plugin_utils._controller import awx
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import names, specs
 from tests.unit.preflight.cluster import MASTER
@@ -231,3 +233,12 @@ def test_tags_of_the_users_own_tasks_pass(refusal, tmp_path, command):
     own = tmp_path / "site.yml"
     own.write_text("- import_playbook: oracle1.minio.configure\n")
     assert TYPO in refusal(*command.format(own=own).split(), "-e", "minio_rewind_kye=a")
+
+
+def test_old_ansible_is_refused_with_the_remedy():
+    task = mock.Mock(async_val=0, check_mode=False, args={})
+    action = variable_names.ActionModule(task, mock.Mock(), None, None, None)
+    result = action.run(task_vars={"ansible_version": {"major": 2, "minor": 18, "full": "2.18.1"}})
+    assert (
+        result["failed"] and "ansible-core 2.18.1, and the collection needs 2.19" in result["msg"]
+    )

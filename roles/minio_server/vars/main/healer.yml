@@ -35,7 +35,7 @@ __minio_healer_files:
   - {path: "{{ __minio_healer_settings_file | dirname }}", state: directory}
   - "{{ __minio_healer_sources | oracle1.minio.healer_files(__minio_healer_package) }}"
   - {path: "{{ __minio_healer_settings_file }}", secret: "{{ (__minio_healer_settings | to_nice_json ~ '\n') | string }}", mode: "0600"}
-  - {path: "{{ __minio_healer_unit_file }}", content: "{{ lookup('ansible.builtin.template', 'minio-healer.service.j2') }}"}
+  - {path: "{{ __minio_healer_unit_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-healer.service.j2') }}"}
 # The files that the service minio-healer loads at startup. It is restarted when one of them changes.
 __minio_healer_read: >-
   {{ [__minio_healer_settings_file, __minio_healer_unit_file] + [__minio_healer_package] | product(__minio_healer_sources) | map('join', '/') }}

@@ -120,7 +120,7 @@ __minio_server_pending: >-
   {{ (['binary'] if __minio_server_binary in __minio_server_pending_paths or __minio_server_copy | default({}) is changed else [])
   + (['unit'] if __minio_server_unit_file in __minio_server_pending_paths else []) }}
 __minio_server_pending_environment: >-
-  {{ lookup('ansible.builtin.template', 'environment.j2') if __minio_server_environment_file in __minio_server_pending_paths else '' }}
+  {{ lookup('oracle1.minio.template', 'environment.j2') if __minio_server_environment_file in __minio_server_pending_paths else '' }}
 
 __minio_server_play_nodes: "{{ __minio_nodes | select('in', __minio_server_present | default(ansible_play_hosts)) | list }}"
 __minio_server_plan: >-
@@ -172,11 +172,11 @@ __minio_server_files:
   - "{{ __minio_trusted_proxy_files }}"
   - "{{ __minio_server_graph_files if __minio_monitors else [{'path': __minio_server_graph_file, 'state': 'absent'}] }}"
   - path: "{{ __minio_server_environment_file }}"
-    secret: "{{ lookup('ansible.builtin.template', 'environment.j2') }}"
+    secret: "{{ lookup('oracle1.minio.template', 'environment.j2') }}"
     group: "{{ minio_server_group }}"
     mode: "0640"
   - path: "{{ __minio_server_unit_file }}"
-    content: "{{ lookup('ansible.builtin.template', 'minio.service.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'minio.service.j2') }}"
     # systemd only warns of a line that it cannot read. It names the line, so a warning from the user's directives on is an error.
     validate: >-
       sh -c 'd=$(mktemp -d) && u=$d/{{ __minio_server_unit }} && cp %s $u && systemd-analyze verify $u 2>$d/said; r=$?; cat $d/said;
@@ -186,7 +186,7 @@ __minio_server_files:
 __minio_server_config_files:
   - {path: "{{ __minio_server_config_file | dirname }}", state: directory}
   - path: "{{ __minio_server_config_file }}"
-    content: "{{ lookup('ansible.builtin.template', 'config.yml.j2') }}"
+    content: "{{ lookup('oracle1.minio.template', 'config.yml.j2') }}"
     owner: "{{ minio_server_user }}"
     group: "{{ minio_server_group }}"
     mode: "0400"
@@ -204,7 +204,7 @@ __minio_server_graph_file: /etc/minio/console-prometheus.json
 __minio_server_graph_files:
   - {path: "{{ __minio_server_graph_file | dirname }}", state: directory}
   - path: "{{ __minio_server_graph_file }}"
-    secret: "{{ lookup('ansible.builtin.template', 'console-prometheus.json.j2') | string }}"
+    secret: "{{ lookup('oracle1.minio.template', 'console-prometheus.json.j2') | string }}"
     group: "{{ minio_server_group }}"
     mode: "0640"
 # The block in /etc/hosts that lists the names of the nodes.
@@ -213,7 +213,7 @@ __minio_server_name_block:
   state: block
   marker: MinIO nodes of {{ minio_cluster_name }}
 __minio_server_names: >-
-  {{ [__minio_server_name_block | combine({'content': lookup('ansible.builtin.template', 'hosts.j2')})]
+  {{ [__minio_server_name_block | combine({'content': lookup('oracle1.minio.template', 'hosts.j2')})]
   if minio_server_manage_hosts_file | bool else [__minio_server_name_block | combine({'content': ''})] if __minio_server_block_is_unused else [] }}
 # Whether our block in /etc/hosts can be removed, because every node name also resolves without it. Used only with minio_server_manage_hosts_file off.
 __minio_server_block_is_unused: "{{ __minio_preflight_host.facts.only_in_block | default(none) == [] }}"
@@ -236,10 +236,10 @@ __minio_server_removed:
 __minio_server_drive_files:
   - {path: "{{ __minio_server_install_dir }}", state: directory}
   - {path: "{{ __minio_server_drives_program }}", content: "{{ lookup('ansible.builtin.file', 'minio_drives.py', rstrip=false) }}"}
-  - {path: "{{ __minio_server_drive_unit_file }}", content: "{{ lookup('ansible.builtin.template', 'minio-drive.service.j2') }}"}
-  - {path: "{{ __minio_server_dead_drives_file }}", content: "{{ lookup('ansible.builtin.template', 'minio-dead-drives.service.j2') }}"}
+  - {path: "{{ __minio_server_drive_unit_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-drive.service.j2') }}"}
+  - {path: "{{ __minio_server_dead_drives_file }}", content: "{{ lookup('oracle1.minio.template', 'minio-dead-drives.service.j2') }}"}
   - {path: "{{ __minio_server_drive_rules | dirname }}", state: directory}
-  - {path: "{{ __minio_server_drive_rules }}", content: "{{ lookup('ansible.builtin.template', 'drives.rules.j2') }}"}
+  - {path: "{{ __minio_server_drive_rules }}", content: "{{ lookup('oracle1.minio.template', 'drives.rules.j2') }}"}
   # Remove the marker file of stop.yml. It is left over if the server was started by hand instead of by start.yml.
   - {path: "{{ __minio_server_install_dir }}/stopped", state: absent}
   - >-
