@@ -1,5 +1,5 @@
 # Every target works from a fresh clone and installs its missing dependencies first (Debian 12/13, Ubuntu 24.04/26.04).
-PYTHON3 := $(shell command -v /usr/bin/python3 || command -v python3)
+PYTHON3 := python3
 RUN     := PATH="$(CURDIR)/.venv/bin:$$PATH" PYTHONPATH=collections
 SCENARIO ?= default
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
@@ -87,7 +87,7 @@ execution-environment: lab  ## Create the build context for an AWX execution env
 	@$(RUN) uvx -q ansible-builder create -f execution-environment.yml -c build/execution-environment --output-filename Dockerfile
 
 lock: venv  ## Regenerate .config/requirements.lock after changing requirements*.txt
-	@$(RUN) uv pip compile -q requirements-dev.txt --universal --python-version 3.11 --generate-hashes --no-annotate \
+	@$(RUN) uv pip compile -q requirements-dev.txt --universal --python-version 3.15 --generate-hashes --no-annotate \
 		--custom-compile-command "make lock" -o .config/requirements.lock
 	@sed -i -e ':next' -e '/\\$$/{N;s/ *\\\n */ /;b next' -e '}' .config/requirements.lock  # One package on one line
 

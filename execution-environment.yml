@@ -5,21 +5,21 @@
 version: 3
 images:
   base_image:
-    name: quay.io/centos/centos:stream10
+    name: quay.io/fedora/fedora:45  # Its python3 is 3.15.
 # Ansible and the collections have the versions that the tests use.
 dependencies:
   python_interpreter:
     package_system: python3
   ansible_core:
-    package_pip: ansible-core==2.19.14
+    package_pip: ansible-core==2.22.1
   ansible_runner:
     package_pip: ansible-runner
   galaxy:
     collections:
-      - {name: ansible.posix, version: "2.1.0"}
-      - {name: community.crypto, version: "3.0.5"}
-      - {name: community.general, version: "11.4.2"}
-      - {name: grafana.grafana, version: "6.0.6"}
+      - {name: ansible.posix, version: "2.2.2"}
+      - {name: community.crypto, version: "3.6.0"}
+      - {name: community.general, version: "14.1.0"}
+      - {name: grafana.grafana, version: "6.2.0"}
   python: requirements.txt
   system:
     - openssh-clients [platform:rpm]

@@ -39,9 +39,9 @@ TOOLS = {"promtool": ("promtool", "prometheus"), "amtool": ("prometheus-alertman
 # Matches the errors that apt prints if the package mirror is unreachable. "Unable to locate" is one of them, because `apt-get update` only warns, and
 # `apt-get install` then cannot find the package.
 UNREACHABLE = re.compile(r"Unable to (?:locate|fetch)|Failed to fetch|no installation candidate")
-INSTALLER = "uv==0.13.15"
-# The oldest Python that Ansible supports.
-PYTHON = (3, 11)
+INSTALLER = "uv==0.14.1"
+# The Python that the controller needs. This script itself also runs on the distribution's.
+PYTHON = (3, 15)
 # The lock file that `make lock` generates from requirements-dev.txt. It pins every Python dependency with its hashes.
 LOCK = ROOT / ".config" / "requirements.lock"
 
@@ -201,8 +201,8 @@ def newer_python(home: Path) -> None:
             run(uv, "venv", "-q", "--clear", "--python", f">={needed}", str(home))
         except LabError as error:
             raise LabError(
-                f"{error}\nAnsible needs Python {needed} or later. This machine has {sys.version.split()[0]}, and a newer one cannot be "
-                f"downloaded. Run `apt-get install python{needed}-venv`, then repeat the `make` command with "
+                f"{error}\nThe collection needs Python {needed} or later. This machine has {sys.version.split()[0]}, and a newer one cannot be "
+                f"downloaded. Install Python {needed}, then repeat the `make` command with "
                 f"PYTHON3=python{needed}."
             ) from error
         fetch(uv, "pip", "install", "-q", "--python", str(home / "bin" / "python"), INSTALLER)

@@ -25,7 +25,7 @@ import venv
 import zipfile
 from pathlib import Path
 
-from bootstrap import INSTALLER, LOCK
+from bootstrap import INSTALLER, LOCK, PYTHON
 from containers import CACHE, ROOT, LabError, native_arch, run, step
 
 INSIDE = ROOT / "bundle"
@@ -159,6 +159,11 @@ def install() -> None:
     if not (INSIDE / SUMS).exists():
         raise LabError(
             f"The bundle's folder {INSIDE} is missing. Run `python3 lab/bundle.py install` in the folder that the bundle was unpacked to."
+        )
+    if sys.version_info < PYTHON:
+        needed = ".".join(map(str, PYTHON))
+        raise LabError(
+            f"The controller needs Python {needed}, and this is {sys.version.split()[0]}. Run `python{needed} lab/bundle.py install`."
         )
     with step("Verify the checksums"):
         run("sha256sum", "--check", "--strict", "--quiet", SUMS, cwd=INSIDE)

@@ -30,7 +30,7 @@ RESULTS = ROOT / f"build/reports/molecule-{SCENARIO}.log"
 APPLIES = {
     "test_25_address.py": "minio_lb_address" in VARIABLES,
     "test_26_vpn.py": "minio_vpn" in VARIABLES,
-    "test_36_ansible_versions.py": SCENARIO in ("full", "debian13"),
+    "test_36_verbose_run.py": SCENARIO in ("full", "debian13"),
     "test_70_monitoring.py": bool(MONITOR),
     "test_71_grafana.py": bool(MONITOR),
     "test_72_console.py": bool(MONITOR),
@@ -42,7 +42,7 @@ NIGHTLY_ON_DEBIAN_13 = {
     "test_10_hosts.py",
     "test_21_rules.py",
     "test_22_firewall.py",
-    "test_36_ansible_versions.py",
+    "test_36_verbose_run.py",
     "test_70_monitoring.py",
     "test_90_destroy.py",
 }

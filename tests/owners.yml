@@ -4,7 +4,7 @@
 # Suites that list the same pattern share its files. The first of them proves a change, and the others follow before a release or in turn.
 
 # These suites check the whole repository. `make test` is enough for the files that they own.
-lint: [.ci/*, .config/*, .gitignore, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*]
+lint: [.ci/*, .config/*, .gitignore, .python-version, .yamllint, Makefile, requirements-dev.txt, changelogs/*, benchmarks/*]
 docs: ["*.md", "*LICENSE", docs/*]
 meta:
   - "{.github,meta,tests/meta}/*"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import sys
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -27,9 +28,9 @@ ADVICE = (
     "docs/reference/variables.md, and the renamed and removed ones in the changelog."
 )
 TOO_OLD = (
-    "Nothing was changed. This is ansible-core {}, and the collection needs 2.19 or later, which "
-    "needs Python 3.11 or later. In the collection's folder, run: python3.11 -m venv --clear .venv "
-    "&& . .venv/bin/activate && pip install ansible -r requirements.txt"
+    "Nothing was changed. This is ansible-core {} on Python {}.{}, and the collection needs at "
+    "least ansible-core 2.22 on Python 3.15. In the collection's folder, run: python3.15 -m venv "
+    "--clear .venv && . .venv/bin/activate && pip install ansible -r requirements.txt"
 )
 
 
@@ -41,9 +42,9 @@ class ActionModule(ActionBase):
     ) -> dict[str, Any]:
         result = {**super().run(tmp, task_vars), "changed": False}
         variables = task_vars or {}
-        version = variables["ansible_version"]
-        if (version["major"], version["minor"]) < (2, 19):
-            return {**result, "failed": True, "msg": TOO_OLD.format(version["full"])}
+        version, python = variables["ansible_version"], sys.version_info[:2]
+        if (version["major"], version["minor"]) < (2, 22) or python < (3, 15):
+            return {**result, "failed": True, "msg": TOO_OLD.format(version["full"], *python)}
         groups, hostvars = variables["groups"], variables["hostvars"]
         members = [host for group in GROUPS for host in groups.get(group, [])]
         hosts = {host: set(hostvars[host]) for host in {*members, *variables["ansible_play_hosts"]}}

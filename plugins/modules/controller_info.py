@@ -78,6 +78,7 @@ controller:
 import sys
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.secrets import register_secrets
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import controller
 
@@ -90,7 +91,7 @@ def main() -> None:
     )
     endpoints = module.params["endpoints"]
     # A URL with a password is invalid, but the result must not show that password.
-    module.no_log_values.update(url.rpartition("@")[0] for url in endpoints if "@" in url)
+    register_secrets(url.rpartition("@")[0] for url in endpoints if "@" in url)
     ways = controller.ways([*endpoints, *module.params["neighbours"]])
     found = {
         "python": sys.executable,

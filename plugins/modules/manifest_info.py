@@ -15,8 +15,6 @@ description:
   - Jinja delimiters in values from the server are escaped, so the manifest is safe to store in a
     variables file. C({{), C({%) and C({#) are returned as C({\{), C({\%) and C({\#), which
     M(oracle1.minio.apply) unescapes.
-  - The module fails if the caller's secret key occurs in an exported value, because Ansible would
-    mask that text with asterisks.
   - Built-in policies are exported only if they were modified.
   - For the server configuration, LDAP and OpenID, only stored non-default values are exported.
     Values from environment variables are omitted. Site replication is exported as seen from this

@@ -113,7 +113,7 @@ options:
           go:
             description:
               - Go version to build with. It is pinned so that builds are reproducible across
-                controllers. Defaults to V(1.26.12).
+                controllers. Defaults to V(1.27.5).
             type: str
           libraries:
             description:
@@ -269,7 +269,7 @@ EXAMPLES = r"""
         build:
           module: github.com/minio/minio
           version: v0.0.0-20260212201848-7aac2a2c5b7c
-          go: "1.26.12"
+          go: "1.27.5"
           libraries:
             golang.org/x/net: v0.65.0
   delegate_to: localhost

@@ -12,7 +12,7 @@ description:
   - Internal. For the roles of this collection, not for your playbooks.
   - Checks the names of the extra variables, of the play's variables, and of the variables of all
     hosts of the cluster. It reads no value, and connects to no host.
-  - Fails first if ansible-core is too old for the collection.
+  - Fails first if ansible-core or its Python is too old for the collection.
   - In the playbooks of this collection, it also checks C(--tags) and C(--skip-tags).
 author: The oracle1.minio maintainers (@oracle1)
 options: {}

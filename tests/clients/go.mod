@@ -1,6 +1,6 @@
 module example
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/aws/aws-sdk-go-v2 v1.51.1 // indirect

@@ -102,7 +102,7 @@ def test_role_has_its_required_files_and_metadata(role: str) -> None:
         [] if shared else [{"role": f"{repository.COLLECTION}.minio_cluster"}]
     )
     assert info["galaxy_info"]["license"] == "GPL-3.0-or-later"
-    assert info["galaxy_info"]["min_ansible_version"] == "2.19"
+    assert info["galaxy_info"]["min_ansible_version"] == "2.22"
     # Enterprise Linux (EL) has no Prometheus packages, so minio_prometheus does not list EL as a platform.
     wanted = {"Debian", "Ubuntu"} | (set() if role == "minio_prometheus" else {"EL"})
     assert {platform["name"] for platform in info["galaxy_info"]["platforms"]} >= wanted

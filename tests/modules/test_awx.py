@@ -41,6 +41,18 @@ PROBE = """
 """
 
 
+@pytest.fixture(scope="module", autouse=True)
+def awx_collection(tmp_path_factory):
+    """Install awx.awx from the last version of the package `ansible` that has it, so that a package index is enough."""
+    package, folder = tmp_path_factory.mktemp("package"), tmp_path_factory.mktemp("collections")
+    install = [Path(sys.executable).with_name("uv"), "pip", "install", "-q", "--no-deps"]
+    subprocess.run([*install, "--target", package, "ansible==13.8.0"], check=True)
+    shutil.move(package / "ansible_collections/awx", folder / "ansible_collections/awx")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ANSIBLE_COLLECTIONS_PATH", f"collections:{folder}")
+        yield
+
+
 @pytest.fixture
 def awx(tmp_path: Path) -> Awx:
     """A fake AWX. Its Git repository has an extra inventory, `staging`, with the settings from docs/awx.md."""

@@ -1,10 +1,9 @@
-"""The collection causes no deprecation warning on the oldest or newest supported ansible-core."""
+"""The collection causes no deprecation warning."""
 
 from __future__ import annotations
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 import sysconfig
@@ -14,9 +13,6 @@ import pytest
 
 from tests.support import ROOT
 
-UV = Path(sys.executable).with_name("uv")
-# The ansible-core versions, each with a Python version that it supports.
-VERSIONS = {"2.19.0": sys.executable, "2.22.0": "3.13"}
 IMPORT_ALL = """
 import importlib, pathlib
 from ansible.plugins.loader import init_plugin_loader
@@ -39,24 +35,9 @@ TASKS = [
 ]
 
 
-def install(version: str, folder: Path) -> Path:
-    """Install this ansible-core in a new virtualenv, and return its bin directory."""
-    python = VERSIONS[version]
-    # Prefer micromamba, because uv would download Python from GitHub.
-    if python != sys.executable and shutil.which("micromamba"):
-        create = ["micromamba", "create", "-qy", "-c", "conda-forge", "-p", str(folder / "python")]
-        subprocess.run([*create, f"python={python}"], check=True)
-        python = str(folder / "python/bin/python")
-    subprocess.run([UV, "venv", "-q", "--python", python, folder / "venv"], check=True)
-    packages = [f"ansible-core=={version}", "-r", str(ROOT / "requirements.txt")]
-    subprocess.run([UV, "pip", "install", "-q", "--python", folder / "venv", *packages], check=True)
-    return folder / "venv/bin"
-
-
 @pytest.mark.nightly
-@pytest.mark.parametrize("version", VERSIONS)
-def test_plugins_playbooks_and_modules_cause_no_deprecation_warning(version, server, tmp_path):
-    programs = install(version, tmp_path)
+def test_plugins_playbooks_and_modules_cause_no_deprecation_warning(server, tmp_path):
+    programs = Path(sys.executable).parent
     environment = {
         **{name: value for name, value in os.environ.items() if name != "PYTHONPATH"},
         # Include the collections that come with the Python package ansible.

@@ -149,8 +149,7 @@ def test_export_works_with_a_password_that_equals_the_account_name(run, server):
     assert "same-same" in [user["name"] for user in exported["users"]]
 
 
-def test_export_fails_if_ansible_would_mask_part_of_a_policy_as_a_secret(run, server):
-    """Ansible replaces the task's secret key with asterisks anywhere in the result, which would corrupt a policy that contains the same text."""
+def test_export_keeps_a_policy_that_contains_the_text_of_the_secret_key(run, server):
     word, kinds = "common-word", {"kinds": ["policies"]}
     policy = {
         "Statement": {
@@ -164,9 +163,8 @@ def test_export_fails_if_ansible_would_mask_part_of_a_policy_as_a_secret(run, se
         "users": [{"name": "admin", "secret_key": word, "policies": ["consoleAdmin"]}],
     }
     assert run("apply", {"manifest": manifest})["changed"]
-    refused = run("manifest_info", {**kinds, "access_key": "admin", "secret_key": word})
-    assert refused["failed"] and "also occurs as text in policy of-logs. Ansible" in refused["msg"]
-    assert f"{word}-logs" in str(run("manifest_info", kinds)["manifest"])
+    done = run("manifest_info", {**kinds, "access_key": "admin", "secret_key": word})
+    assert f"{word}-logs" in str(done["manifest"])
     run(
         "apply",
         {

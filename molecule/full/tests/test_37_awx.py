@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import sysconfig
+from importlib import metadata
 from pathlib import Path
 
 import pytest
@@ -41,19 +42,6 @@ ANSWERS = {
 def runner(tmp_path_factory) -> Path:
     """Return an ansible-runner directory as AWX prepares it for a job. Each test adds its playbook and extra variables."""
     folder = tmp_path_factory.mktemp("awx")
-    python = subprocess.run(
-        [
-            "docker",
-            "exec",
-            f"molecule-{SCENARIO}-{NODES[0]}",
-            "python3",
-            "-c",
-            "import sys; print('%d.%d' % sys.version_info[:2])",
-        ],
-        text=True,
-        capture_output=True,
-        check=True,
-    ).stdout.strip()
     subprocess.run(
         [
             str(Path(sys.executable).with_name("uv")),
@@ -62,12 +50,12 @@ def runner(tmp_path_factory) -> Path:
             "--quiet",
             "--target",
             str(folder / "lib"),
-            "--python-version",
-            python,
+            "--python",
+            sys.executable,
             "--only-binary",
             ":all:",
             "ansible-runner",
-            "ansible-core==2.19.14",
+            f"ansible-core=={metadata.version('ansible-core')}",
             "--requirement",
             str(ROOT / "requirements.txt"),
         ],
@@ -155,7 +143,7 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
     settings = {
         **JOB,
         "PYTHONPATH": str(runner / "lib"),
-        "PATH": f"{runner}/lib/bin:/usr/bin:/bin",
+        "PATH": f"{runner}/lib/bin:/opt/python/bin:/usr/bin:/bin",
         "HOME": "/home/runner",
         "GOTOOLCHAIN": GOTOOLCHAIN,
         "LC_ALL": "C.UTF-8",
@@ -177,6 +165,9 @@ def test_awx_job_template_runs_under_ansible_runner(runner, tmp_path, name):
             f"{job}:/runner",
             "--volume",
             f"{job}/passwd:/etc/passwd:ro",
+            # The hosts' image has an older Python than a controller needs.
+            "--volume",
+            f"{sys.base_prefix}:/opt/python:ro",
             *(
                 word
                 for path in (runner / "lib", collections)

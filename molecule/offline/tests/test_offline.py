@@ -110,7 +110,11 @@ def test_air_gapped_cluster_installs_from_the_bundle(tmp_path):
             )
     assert inside("tar", "-C", "/root", "-xf", "/root/bundle.tar", ok=False) == "0"
 
-    inside("python3", "lab/bundle.py", "install")
+    # The hosts' image has an older Python than a controller needs.
+    assert inside("python3", f"{FOLDER}/lab/bundle.py", "install", ok=False) == "1"
+    copy = ["docker", "cp", "--quiet", "--follow-link", sys.base_prefix]
+    subprocess.run([*copy, f"{CONTROLLER}:/opt/python"], check=True)
+    inside("/opt/python/bin/python3", "lab/bundle.py", "install")
     site = [
         ".venv/bin/ansible-playbook",
         "site.yml",

@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import shlex
 import socket
+import ssl
 import subprocess
 from typing import Any
 
@@ -25,8 +26,8 @@ def pools(command: str | None, send_timeout: float) -> dict[str, Any]:
     send_timeout: seconds for sending a request. urllib3 would use the short connect timeout.
     """
 
-    def adapted(pool: Any) -> Any:
-        base = _through(pool.ConnectionCls, command) if command else pool.ConnectionCls
+    def adapted(pool: Any, direct: Any) -> Any:
+        base = _through(direct, command) if command else direct
 
         def send(self: Any, data: Any) -> None:
             if self.sock is None:
@@ -38,9 +39,28 @@ def pools(command: str | None, send_timeout: float) -> dict[str, Any]:
         return type(pool.__name__, (pool,), {"ConnectionCls": connection})
 
     return {
-        "http": adapted(urllib3.HTTPConnectionPool),
-        "https": adapted(urllib3.HTTPSConnectionPool),
+        "http": adapted(urllib3.HTTPConnectionPool, urllib3.connection.HTTPConnection),
+        "https": adapted(urllib3.HTTPSConnectionPool, _lenient(urllib3.connection.HTTPSConnection)),
     }
+
+
+def _lenient(strict: Any) -> Any:
+    """Subclass urllib3's HTTPS connection, so that it accepts the certificates that MinIO accepts.
+
+    With Python 3.13 and later, urllib3 rejects a CA without a key usage. `openssl req -x509` makes
+    such a CA.
+    """
+
+    class HTTPSConnection(strict):
+        def __init__(self, *arguments: Any, **options: Any) -> None:
+            super().__init__(*arguments, **options)
+            required = urllib3.util.resolve_cert_reqs(self.cert_reqs)
+            self.ssl_context = urllib3.util.create_urllib3_context(cert_reqs=required)
+            self.ssl_context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+            if not (self.ca_certs or self.ca_cert_dir or self.ca_cert_data):
+                self.ssl_context.load_default_certs()
+
+    return HTTPSConnection
 
 
 def _through(direct: Any, command: str) -> Any:

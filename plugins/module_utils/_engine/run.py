@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.secrets import register_secrets
 
 from .._api import client as client_module
 from .._api.client import Client, Connection
@@ -72,7 +73,7 @@ def start(
     in_endpoints = [
         written.rpartition("@")[0] for written in module.params["endpoint"] if "@" in written
     ]
-    module.no_log_values.update(passwords(module.params), in_endpoints)
+    register_secrets([*passwords(module.params), *in_endpoints])
     if client_module.LIBRARY_ERROR:
         module.fail_json(
             msg=f"{sys.executable} lacks the Python library minio, with its urllib3. Install the "

@@ -40,8 +40,11 @@ def state(names: Sequence[str], port: int, directory: str, timeout: float) -> di
         # Versions before 1.5.0 wrote no ordered.json.
         if ordered not in ("", wanted) and found["order_error"]:
             faults[name] = "the certificate is from an earlier order"
+        context = ssl.create_default_context()
+        # Python 3.13 and later reject a CA without a key usage, which clients accept.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         try:
-            _served(port, name, ssl.create_default_context(), timeout)
+            _served(port, name, context, timeout)
         except ssl.SSLCertVerificationError as error:
             untrusted[name] = error.verify_message
         except OSError as error:

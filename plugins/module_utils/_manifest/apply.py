@@ -16,8 +16,6 @@ from contextlib import ExitStack
 from functools import partial
 from typing import Any, Callable, cast
 
-from ansible.module_utils.basic import AnsibleModule
-
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Rejected, Unreachable
 from .._engine.documents import from_json
@@ -391,7 +389,6 @@ def run() -> None:
         module.warn(
             f"The server is unreachable, so check mode assumes a new, empty server: {unreachable}"
         )
-    _narrow_secrets(module, [result, str(unreachable)])
     failed = [str(outcome.error) for outcome in outcomes if outcome.error]
     errors = [
         f"{len(failed)} of {len(outcomes)} objects failed: {'; '.join(failed)}" if failed else "",
@@ -428,22 +425,6 @@ def _unknown_buckets(
         # An account may manage users without the permission to list buckets.
         return []
     return grants.unknown(places, {name for name in (*there, *planned) if planned.get(name, True)})
-
-
-def _narrow_secrets(module: AnsibleModule, shown: Any) -> None:
-    """Speed up Ansible's masking: keep only the no_log values that occur in the result.
-
-    Ansible searches every result string for every secret, which is slow with hundreds of secrets
-    and thousands of strings.
-    """
-    everything = _as_json(shown)
-    module.no_log_values = {
-        secret for secret in module.no_log_values if _as_json(secret)[1:-1] in everything
-    }
-
-
-def _as_json(value: Any) -> str:
-    return json.dumps(value, ensure_ascii=False, default=str)
 
 
 def observation(source: Snapshot | None) -> dict[str, Any]:

@@ -8,12 +8,11 @@ Applying the export to the same cluster changes nothing.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import Any
 
-from .._api.errors import NotPossible, Problem
+from .._api.errors import Problem
 from .._engine.model import everything_of, existing
 from .._engine.resource import Resource
 from .._engine.run import connect, start
@@ -41,44 +40,10 @@ def describe(
     return entry, list(resource.withheld(observed))
 
 
-def _contains(value: Any, secrets: Collection[str]) -> bool:
-    """Whether any string or number in a nested value contains one of the secrets."""
-    if isinstance(value, Mapping):
-        value = list(value.values())
-    if isinstance(value, (list, tuple)):
-        return any(_contains(item, secrets) for item in value)
-    if value is None or isinstance(value, bool):
-        return False
-    return any(secret in str(value) for secret in secrets)
-
-
-def _check_secrets(manifest: Mapping[str, Sequence[Any]], secrets: Collection[str]) -> None:
-    """Fail the export if it contains the text of a secret, which Ansible would mask with stars.
-
-    Ansible masks the caller's secrets everywhere in a result, even if a secret is a common word.
-    """
-    changed = [
-        f"{MANIFEST[key].kind} {entry[MANIFEST[key].key]}"
-        for key, entries in manifest.items()
-        for entry in entries
-        if _contains([entry, escaped(entry)], secrets)
-    ]
-    if changed:
-        raise NotPossible(
-            f"the connection's secret key also occurs as text in {', '.join(changed)}. Ansible "
-            "would mask it with asterisks, so applying the export would change these objects: "
-            "use an access key with a random secret",
-            attempt="export",
-        )
-
-
 def run() -> None:
     every = list(MANIFEST)
     kinds = {"type": "list", "elements": "str", "choices": every, "default": every}
     module = start({"kinds": kinds})
-    # A password that equals the account's name, like minioadmin, is no secret. Masking it would
-    # damage the export, which names the account as the parent of its service accounts.
-    module.no_log_values.discard(module.params["access_key"])
     chosen = [key for key in every if key in module.params["kinds"]]
     manifest: dict[str, list[dict[str, Any]]] = {}
     withheld: list[dict[str, Any]] = []
@@ -100,7 +65,6 @@ def run() -> None:
                     for name, (_entry, options) in zip(names, described)
                     if options
                 ]
-        _check_secrets(manifest, module.no_log_values)
     except Problem as problem:
         module.fail_json(msg=str(problem))
     module.exit_json(

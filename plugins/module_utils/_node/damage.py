@@ -54,7 +54,8 @@ def find(node: Node, account: tuple[str, str], drives: Sequence[str]) -> dict[st
         return {"unanswered": [live.text]}
     patient = Node(node.endpoint, node.ca_path, CHECK_TIMEOUT)
     answers = {name: patient.admin("GET", name, account) for name in COMMANDS}
-    settings, repairs = (one.json() if one.status == 200 else {} for one in answers.values())
+    parsed: list[Any] = [one.json() if one.status == 200 else {} for one in answers.values()]
+    settings, repairs = parsed
     return {
         # A build without a command rejects it with another status below 500.
         "unanswered": [

@@ -97,6 +97,8 @@ class Node:
         try:
             if self.tls:
                 context = ssl.create_default_context(cafile=self.ca_path)
+                # Python 3.13 and later reject a CA without a key usage, which MinIO accepts.
+                context.verify_flags &= ~ssl.VERIFY_X509_STRICT
                 # Skip the host name check on loopback: no other host can respond there, and CAs do
                 # not issue certificates for it.
                 context.check_hostname = self.host not in ("127.0.0.1", "::1", "localhost")

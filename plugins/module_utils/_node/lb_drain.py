@@ -73,7 +73,8 @@ def choose(settings: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
         raise CannotDrain(f"draining {', '.join(nodes)} would leave no node to serve requests")
     # Find the combinations of nodes that nginx can drain and that contain only requested nodes.
     # Take the largest. On a tie, prefer one with the last requested node, which stops next.
-    fitting = [group for group in [[], *settings["groups"]] if set(group) <= set(nodes)]
+    groups: list[list[str]] = [[], *settings["groups"]]
+    fitting = [group for group in groups if set(group) <= set(nodes)]
     return max(fitting, key=lambda group: (len(group), set(nodes[-1:]) <= set(group)))
 
 

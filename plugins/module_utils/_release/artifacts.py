@@ -227,7 +227,7 @@ def _cached(
         return record
     if slot.root == SHARED:
         # The author of the execution environment has chosen its Go.
-        return record if toolchain.same_line(used, entry.build.go) else None
+        return record if toolchain.can_build(used, entry.build.go) else None
     return record if toolchain.is_current(used, options.go, entry.build.go, options.cache) else None
 
 

@@ -20,7 +20,7 @@ SOURCES = ("auto", "build", "download", "file")
 ARCHITECTURES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64": "arm64"}
 
 # The Go version for builds whose catalogue entry does not specify one.
-GO_VERSION = "1.26.12"
+GO_VERSION = "1.27.5"
 
 # Prefix of the ids of known MinIO bugs that lose or corrupt data, such as DATA-1. Ids without this
 # prefix are security advisories.

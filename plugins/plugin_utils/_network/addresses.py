@@ -304,10 +304,9 @@ def by_family(networks: Iterable[str]) -> dict[str, list[str]]:
     An empty family is omitted. Raises ValueError for an invalid address.
     """
     parsed = [ipaddress.ip_network(str(network), strict=False) for network in networks]
-    found = {
-        "ip": ipaddress.collapse_addresses(one for one in parsed if one.version == 4),
-        "ip6": ipaddress.collapse_addresses(one for one in parsed if one.version == 6),
-    }
+    ip = [one for one in parsed if isinstance(one, ipaddress.IPv4Network)]
+    ip6 = [one for one in parsed if isinstance(one, ipaddress.IPv6Network)]
+    found = {"ip": ipaddress.collapse_addresses(ip), "ip6": ipaddress.collapse_addresses(ip6)}
     texts = {family: [str(one) for one in members] for family, members in found.items()}
     return {family: members for family, members in texts.items() if members}
 

@@ -48,7 +48,8 @@ def message(result: Mapping[str, Any], exception: Any = None) -> list[str]:
         return said.splitlines()
     items = result.get("results") if result.get("msg") == "One or more items failed" else None
     if items:
-        return _of_items([item for item in items if item.get("failed")])
+        # Ansible gives callbacks no `failed`, but every failed item has an `exception`.
+        return _of_items([item for item in items if "exception" in item])
     msg = result.get("msg") or result.get("reason") or "no reason was given"
     words = "\n".join(map(str, msg if isinstance(msg, list) else [msg]))
     streams = ("stderr", "module_stderr", "stdout", "module_stdout")

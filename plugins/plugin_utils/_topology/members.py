@@ -35,9 +35,8 @@ PARTS = {
 # Matches Ansible's errors for a host that is up but rejects the SSH login or sudo.
 _REFUSED = re.compile("privilege escalation|Permission denied|Host key|password", re.IGNORECASE)
 _SUDO = (
-    "sudo did not show the password prompt that Ansible expects. Ubuntu 25.10 and later use "
-    "sudo-rs, which ansible-core before 2.21 does not support: set ansible_become_exe to sudo.ws "
-    "for such hosts. If the host is busy, raise the timeout in ansible.cfg"
+    "sudo did not show the password prompt that Ansible expects. Check ansible_become_method and "
+    "ansible_become_exe. If the host is busy, raise the timeout in ansible.cfg"
 )
 _UNLOCKED = (
     "This run used only MinIO's API. It took no run lock, because SSH or sudo worked on no node. "

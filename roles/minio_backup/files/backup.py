@@ -69,11 +69,11 @@ def request(
     `where`: endpoint, access_key, secret_key and optionally ca_file.
     """
     parts = urlsplit(where["endpoint"])
-    context = (
-        ssl.create_default_context(cafile=where.get("ca_file") or None)
-        if parts.scheme == "https"
-        else None
-    )
+    context = None
+    if parts.scheme == "https":
+        context = ssl.create_default_context(cafile=where.get("ca_file") or None)
+        # Python 3.13 and later reject a CA without a key usage, which MinIO and its clients accept.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     link = (
         http.client.HTTPSConnection(parts.netloc, timeout=seconds, context=context)
         if context

@@ -3,7 +3,7 @@ galaxy_info:
   author: The oracle1.minio maintainers
   description: Encrypted backups of IAM data, bucket settings and server configuration
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

@@ -16,7 +16,7 @@ catalogue:
     build:
       module: github.com/minio/minio
       version: v0.0.0-20260212201848-7aac2a2c5b7c
-      go: "1.26.12"
+      go: "1.27.5"
       # Go modules that the build upgrades, to fix the vulnerabilities known in December 2026. docs/patches.md explains how to scan for new ones.
       libraries: &libraries
         filippo.io/edwards25519: v1.1.1
@@ -92,7 +92,7 @@ catalogue:
     build:
       module: github.com/minio/minio
       version: v0.0.0-20250907161309-07c3a429bfed
-      go: "1.26.12"
+      go: "1.27.5"
       libraries: *libraries
     downloads:
       - architecture: amd64
@@ -214,7 +214,7 @@ catalogue:
     build:
       module: github.com/minio/mc
       version: v0.0.0-20250313080218-cf909e1063a9
-      go: "1.26.12"
+      go: "1.27.5"
       libraries: *libraries
     advisories: []
 

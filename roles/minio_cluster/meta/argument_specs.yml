@@ -358,7 +358,7 @@ argument_specs:
                 type: str
                 required: true
               go:
-                description: Go version to build with, pinned for reproducible builds. The default is C(1.26.12).
+                description: Go version to build with, pinned for reproducible builds. The default is C(1.27.5).
                 type: str
               libraries:
                 description: Go dependencies to upgrade because of known vulnerabilities, as a mapping of module path to version.

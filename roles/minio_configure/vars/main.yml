@@ -12,7 +12,7 @@ __minio_configure_unknown: >-
 # Whether the run changed a setting that MinIO reads only at startup.
 __minio_configure_restart: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
-# The credentials that credentials.yml can show. With ansible-core 2.22 and later, a secret key that is set from a vault is printed as $REDACTED$.
+# The credentials that credentials.yml can show. A secret key that is set from a vault is printed as $REDACTED$.
 __minio_configure_accounts: "{{ __minio_configure_parts | combine(__minio_manifest_file) | oracle1.minio.manifest_accounts }}"
 __minio_configure_logins:
   ca: "{{ __minio_ca }}"

@@ -3,7 +3,7 @@ galaxy_info:
   author: The oracle1.minio maintainers
   description: Grafana with the data source and dashboards of a MinIO cluster
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

@@ -3,7 +3,7 @@ galaxy_info:
   author: The oracle1.minio maintainers
   description: Healing, upgrades, new drives, nodes and pools of a running MinIO cluster
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

@@ -132,6 +132,8 @@ def fetch(url: str, ca_file: str, name: str) -> str:
                 # Loading the system's CAs is slow, so only a verified connection does that.
                 if name:
                     context = ssl.create_default_context(cafile=ca_file or None)
+                    # Python 3.13 and later reject a CA without a key usage, which MinIO and its clients accept.
+                    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
                 else:
                     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
                     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE

@@ -46,7 +46,14 @@ def execute(
             contextlib.suppress(SystemExit),
         ):
             entry.main()
-    return json.loads(output.getvalue())
+    return result_of(output.getvalue())
+
+
+def result_of(output: str) -> dict[str, Any]:
+    """Return a module's result as a play registers it: without the secrets that Ansible is to mask in its output."""
+    result = json.loads(output)
+    result.pop("_ansible_new_secrets", None)
+    return result
 
 
 Run = Callable[..., dict[str, Any]]

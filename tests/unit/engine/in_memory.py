@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import contextlib
 import io
-import json
 from collections.abc import Mapping
 from typing import Any, Callable
 
@@ -20,6 +19,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._engine.model import
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.plan import want
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.resource import Resource
+from tests.support.collection.modules import result_of
 
 SECRET = "a-secret-nobody-may-see"
 NOWHERE = {
@@ -188,4 +188,4 @@ def execute(
         contextlib.suppress(SystemExit),
     ):
         call()
-    return json.loads(output.getvalue())
+    return result_of(output.getvalue())

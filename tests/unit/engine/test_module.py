@@ -69,11 +69,7 @@ def test_secret_key_option_is_sent_to_the_server_but_never_returned(memory):
     done = module(memory.secretive(), size=2, thing_secret_key=SECRET)
     assert memory.secrets == {"a": SECRET}
     assert done["diff"]["after"]["secret_key"] == SENT and done["thing"] == {"name": "a", "size": 2}
-    assert SECRET not in str({name: value for name, value in done.items() if name != "invocation"})
-    assert (
-        done["invocation"]["module_args"]["thing_secret_key"]
-        == "VALUE_SPECIFIED_IN_NO_LOG_PARAMETER"
-    )
+    assert SECRET not in str(done)
 
 
 @pytest.mark.parametrize(

@@ -126,7 +126,7 @@ def test_hosts_use_the_system_python_unless_an_interpreter_is_configured(tmp_pat
 
 
 @pytest.mark.nightly
-def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_set_ansible_become_exe(tmp_path):
+def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_check_ansible_become_exe(tmp_path):
     for name, text in {
         "ssh": 'while [ $# -gt 2 ]; do shift; done\nexec sh -c "$2"',
         "sudo": "echo '[sudo: a] Password:'\nsleep 9",
@@ -142,7 +142,7 @@ def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_set_ansible_beco
         ANSIBLE_BECOME_EXE=str(tmp_path / "sudo"),
         ANSIBLE_TIMEOUT="2",
     )
-    assert done.returncode and "set ansible_become_exe to sudo.ws" in " ".join(
+    assert done.returncode and "Check ansible_become_method and ansible_become_exe" in " ".join(
         done.stdout.split()
     ), done.stdout
 

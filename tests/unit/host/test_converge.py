@@ -28,6 +28,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._converge import (
     units,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._converge import files as host_files
+from tests.support.collection.modules import result_of
 
 MODULES = "ansible_collections.oracle1.minio.plugins.modules"
 NOBODY = "nobody-of-this-name"
@@ -50,7 +51,7 @@ def run(name: str = "host", /, **params: Any) -> dict[str, Any]:
             importlib.import_module(f"{MODULES}.{name}").main()
     finally:
         os.umask(before)
-    return json.loads(output.getvalue())
+    return result_of(output.getvalue())
 
 
 def mode(path: Path) -> str:

@@ -278,13 +278,13 @@ def test_promtool_is_extracted_from_the_right_debian_package(tmp_path, monkeypat
     assert fetched == [taken] and (tmp_path / "promtool").is_symlink()
 
 
-def test_error_for_an_outdated_python_names_the_package_to_install(tmp_path, monkeypatch):
+def test_error_for_an_outdated_python_names_the_version_to_install(tmp_path, monkeypatch):
     (tmp_path / "bin").mkdir()
     (tmp_path / "bin/uv").write_text("#!/bin/sh\necho 'error: No interpreter found' >&2; exit 2\n")
     (tmp_path / "bin/uv").chmod(0o755)
     with pytest.raises(
         containers.LabError,
-        match="No interpreter found\nAnsible needs Python 3.11 or later.*\n*.*apt-get install python3.11-venv.*PYTHON3=python3.11",
+        match="No interpreter found\nThe collection needs Python 3.15 or later.*\n*.*Install Python 3.15.*PYTHON3=python3.15",
     ):
         bootstrap.newer_python(tmp_path)
 
@@ -294,7 +294,7 @@ def test_failed_command_reports_its_last_output_lines():
         containers.run("sh", "-c", "echo the reason >&2; exit 3")
 
 
-ENGINE = "import signal, sys, time; signal.signal(15, lambda *_: (time.sleep(0.7), sys.exit(7))); print(1, flush=True); time.sleep(60)"
+ENGINE = "import signal, sys, time; signal.signal(15, lambda *_: (time.sleep(0.7), sys.exit(7))); print(1, flush=True); [time.sleep(0.1) for _ in range(600)]"
 
 
 def test_stopping_docker_waits_until_dockerd_has_exited(tmp_path, monkeypatch):

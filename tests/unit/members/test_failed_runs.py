@@ -62,7 +62,7 @@ def test_run_ends_with_each_fatal_failure_once(tmp_path, callback):
     assert ending == [
         "away is unreachable: No route to host",
         'The run failed on a, b in the task "Run":',
-        "  non-zero return code",
+        "  The command exited with a non-zero return code.",
         "  ls: cannot access '/no/such/file': No such file or directory",
     ]
     assert hidden == 'The run failed on c in the task "Hidden":' and "undefined_name" in reason
@@ -72,6 +72,42 @@ def test_run_ends_with_each_fatal_failure_once(tmp_path, callback):
         assert json.loads(done.stdout)["stats"]["a"]["failures"] == 1
     else:
         assert done.stdout.count("No route to host") == 2
+
+
+@pytest.mark.parametrize(
+    ("task", "lines"),
+    [
+        ({"fail": {"msg": "no"}, "when": "item != 'x'"}, ["for y, z:", "no"]),
+        ({"assert": {"that": "item != 'y'", "fail_msg": "no"}}, ["for y:", "no"]),
+        ({"debug": {"msg": "no {{ item }}"}, "failed_when": "item == 'z'"}, ["for z:", "no z"]),
+        ({"command": "ls /{{ item }}", "failed_when": "item == 'x'"}, ["for x:"]),
+    ],
+)
+def test_failed_loop_ends_with_its_failed_items_only(tmp_path, task, lines):
+    play = {"hosts": "a", "gather_facts": False, "tasks": [{**task, "loop": ["x", "y", "z"]}]}
+    (tmp_path / "play.yml").write_text(json.dumps([play]))
+    output = run(tmp_path, "oracle1.minio.brief", tmp_path / "play.yml").stdout
+    ending = [line.strip() for line in output.partition("The run failed on a")[2].splitlines()[1:]]
+    assert ending[: len(lines)] == lines, output
+    assert sum(line.startswith("for ") for line in ending) == 1, output
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        {"oracle1.minio.controller_info": {"endpoints": ["http://me:pass-word@127.0.0.1:port"]}},
+        {"oracle1.minio.cluster_info": {"endpoint": "http://me:pass-word@127.0.0.1:1"}},
+        {"oracle1.minio.config": {"name": "x", "settings": {"url": "amqp://me:pass-word@x"}}},
+    ],
+)
+def test_password_in_a_url_is_masked_in_the_arguments_of_a_verbose_run(tmp_path, task, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_INJECT_INVOCATION", "true")
+    login = {"endpoint": "http://127.0.0.1:1", "access_key": "me", "secret_key": "my-secret"}
+    play = {"hosts": "a", "gather_facts": False, "tasks": [task]}
+    play["module_defaults"] = {"group/oracle1.minio.minio": login}
+    (tmp_path / "play.yml").write_text(json.dumps([play], indent=1) + 9 * "\n")
+    output = run(tmp_path, "ansible.posix.json", tmp_path / "play.yml", "-vvv").stdout
+    assert "$REDACTED$@" in output and "pass-word" not in output, output
 
 
 @pytest.mark.parametrize(
@@ -102,20 +138,6 @@ def test_next_step_is_that_of_the_first_failure(tmp_path, cause, step):
     [
         ({"msg": ["one", "two"]}, ["one", "two"]),
         ({"msg": "said: no", "stderr": "no\n"}, ["said: no"]),
-        (
-            {
-                "msg": "One or more items failed",
-                "results": [{"msg": "fine"}, *[{"failed": True, "msg": "twice"}] * 2],
-            },
-            ["twice"],
-        ),
-        (
-            {
-                "msg": "One or more items failed",
-                "results": [{"failed": True, "msg": "no", "_ansible_item_label": "lb2"}],
-            },
-            ["for lb2:", "no"],
-        ),
         ({"reason": "Could not find the file"}, ["Could not find the file"]),
         ({"censored": "hidden"}, ["no_log hides the reason"]),
     ],

@@ -235,10 +235,12 @@ def test_tags_of_the_users_own_tasks_pass(refusal, tmp_path, command):
     assert TYPO in refusal(*command.format(own=own).split(), "-e", "minio_rewind_kye=a")
 
 
-def test_old_ansible_is_refused_with_the_remedy():
+@pytest.mark.parametrize(("minor", "python"), [(21, (3, 15)), (22, (3, 14))])
+def test_old_ansible_or_python_is_refused_with_the_remedy(minor, python, monkeypatch):
+    monkeypatch.setattr(variable_names, "sys", mock.Mock(version_info=python))
     task = mock.Mock(async_val=0, check_mode=False, args={})
     action = variable_names.ActionModule(task, mock.Mock(), None, None, None)
-    result = action.run(task_vars={"ansible_version": {"major": 2, "minor": 18, "full": "2.18.1"}})
-    assert (
-        result["failed"] and "ansible-core 2.18.1, and the collection needs 2.19" in result["msg"]
-    )
+    version = {"major": 2, "minor": minor, "full": f"2.{minor}.1"}
+    result = action.run(task_vars={"ansible_version": version})
+    assert result["failed"] and "python3.15 -m venv" in result["msg"]
+    assert f"ansible-core 2.{minor}.1 on Python 3.{python[1]}," in result["msg"]

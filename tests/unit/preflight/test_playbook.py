@@ -309,13 +309,13 @@ def test_two_clusters_with_the_same_host_names_share_no_controller_files_or_secr
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("version", ["2.15.13", "2.17.14"])
+@pytest.mark.parametrize("version", ["2.15.13", "2.19.14"])
 def test_outdated_ansible_core_is_rejected_by_the_first_task(tmp_path, version):
     uvx = [
         PLAYBOOK.with_name("uvx"),
         "-q",
         "--python",
-        sys.executable,
+        "3.11",
         "--from",
         f"ansible-core=={version}",
     ]
@@ -335,7 +335,7 @@ def test_outdated_ansible_core_is_rejected_by_the_first_task(tmp_path, version):
         },
     )
     said = " ".join(done.stdout.split())
-    assert f"ansible-core {version}" in said and "python3.11 -m venv" in said, (
+    assert f"ansible-core {version}" in said and "python3.15 -m venv" in said, (
         done.stdout + done.stderr
     )
     assert done.returncode != 0 and said.count("PLAY [") == 1

@@ -247,9 +247,18 @@ def test_better_local_go_replaces_the_cached_binary(installed, expected, tmp_pat
     assert not toolchain.is_current("go1.25.1", path, "1.26.12", tmp_path)
 
 
-def test_local_go_of_another_minor_line_is_rejected(only_old_go, tmp_path, monkeypatch):
+def test_local_go_of_a_later_minor_line_builds_an_earlier_release(tmp_path, monkeypatch):
+    monkeypatch.setenv("GOTOOLCHAIN", "local")
+    path = fake_go(tmp_path, "go1.27.5")
+    assert toolchain.find(path, "1.26.12", tmp_path, print).version == "go1.27.5"
+    assert toolchain.is_current("go1.27.5", path, "1.26.12", tmp_path)
+
+
+def test_local_go_of_an_earlier_minor_line_is_rejected(only_old_go, tmp_path, monkeypatch):
     wheel(only_old_go, monkeypatch)
     monkeypatch.setenv("GOTOOLCHAIN", "local")
-    with pytest.raises(ReleaseError, match="needs Go 1.26, but .* is go1.19.8.*GOTOOLCHAIN=auto"):
+    with pytest.raises(
+        ReleaseError, match="needs Go 1.26 or later, but .* is go1.19.8.*GOTOOLCHAIN=auto"
+    ):
         toolchain.find(None, "1.26.6", tmp_path / "cache", print)
     assert not (tmp_path / "cache").exists()

@@ -9,17 +9,21 @@ import datetime as dt
 import http.server
 import json
 import os
+import runpy
 import ssl
 import subprocess
 import sys
 import threading
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
+import urllib3
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
+from ansible_collections.oracle1.minio.plugins.module_utils._api.transport import pools
 from ansible_collections.oracle1.minio.plugins.modules.endpoint_info import probe
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import certificates
 
@@ -65,8 +69,8 @@ class Signed:
         return self.key.private_bytes(PEM, serialization.PrivateFormat.PKCS8, protection)
 
 
-ROOT_CA = Signed("root", signs=True)
-INTERMEDIATE = Signed("between", ROOT_CA, signs=True)
+ROOT_CA = Signed("root", days=(-100, 9000), signs=True)
+INTERMEDIATE = Signed("between", ROOT_CA, days=(-100, 9000), signs=True)
 HOST = Signed("minio1", INTERMEDIATE, ["minio1", "*.example.com"])
 OTHER = Signed("minio2", INTERMEDIATE, ["minio2"])
 CHAIN = HOST.pem + INTERMEDIATE.pem
@@ -378,9 +382,12 @@ def test_expired_certificate_is_rejected_before_anything_is_installed(playbook, 
     assert "host_facts" not in done.stdout and "interpreter" not in done.stdout + done.stderr
 
 
-def test_health_check_on_localhost_verifies_the_ca_but_not_the_host_name(tmp_path):
+@pytest.fixture
+def served(tmp_path):
+    """The URL of an HTTPS server on loopback. Its CAs have neither a key usage nor key identifiers."""
+    host = Signed("localhost", INTERMEDIATE, ["localhost"], days=(-100, 9000))
     for name, content in {
-        "host.pem": CHAIN + HOST.secret(),
+        "host.pem": host.pem + INTERMEDIATE.pem + host.secret(),
         "ca.crt": ROOT_CA.pem,
         "other.crt": OTHER.pem,
     }.items():
@@ -390,13 +397,41 @@ def test_health_check_on_localhost_verifies_the_ca_but_not_the_host_name(tmp_pat
     context.load_cert_chain(tmp_path / "host.pem")
     server.socket = context.wrap_socket(server.socket, server_side=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    try:
-        trusted, other = (
-            probe(f"https://127.0.0.1:{server.server_port}/", str(tmp_path / name), 5)
-            for name in ("ca.crt", "other.crt")
-        )
-    finally:
-        server.shutdown()
-        server.server_close()
+    yield f"https://localhost:{server.server_port}/"
+    server.shutdown()
+    server.server_close()
+
+
+def test_health_check_on_localhost_verifies_the_ca_but_not_the_host_name(served, tmp_path):
+    trusted, other = (
+        probe(served.replace("localhost", "127.0.0.1"), str(tmp_path / name), 5)
+        for name in ("ca.crt", "other.crt")
+    )
     assert (trusted["ok"], trusted["error"]) == (True, "")
     assert not other["ok"] and "certificate verify failed" in other["error"]
+
+
+def test_controller_accepts_a_ca_without_a_key_usage_and_still_verifies(served, tmp_path):
+    def status(host, **trust):
+        with pools(None, 5)["https"](host, urlsplit(served).port, retries=False, **trust) as pool:
+            return pool.request("GET", "/").status
+
+    ca = str(tmp_path / "ca.crt")
+    assert status("localhost", ca_certs=ca) == 200
+    for host, trust in (
+        ("127.0.0.1", ca),
+        ("localhost", str(tmp_path / "other.crt")),
+        ("localhost", None),
+    ):
+        with pytest.raises(urllib3.exceptions.SSLError, match="certificate verify failed"):
+            status(host, ca_certs=trust)
+
+
+def test_scripts_on_hosts_accept_a_ca_without_a_key_usage(served, tmp_path, monkeypatch):
+    monkeypatch.syspath_prepend(ROOT / "plugins/module_utils/_api")
+    ca = str(tmp_path / "ca.crt")
+    collect = runpy.run_path(ROOT / "roles/minio_prometheus/files/collect.py")
+    assert " 200 " in collect["fetch"](served, ca, "localhost")
+    backup = runpy.run_path(ROOT / "roles/minio_backup/files/backup.py")
+    where = {"endpoint": served, "access_key": "a", "secret_key": "b", "ca_file": ca}
+    assert b"Directory listing" in backup["request"](where, "GET", "/")

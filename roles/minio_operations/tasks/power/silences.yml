@@ -10,6 +10,8 @@
       url_password: "{{ minio_prometheus_web_password }}"
       force_basic_auth: true
       ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+      # The request stays on its host, and Python 3.13 and later reject a user's CA that has no key usage.
+      validate_certs: "{{ minio_tls_source != 'files' }}"
   block:
     - name: power | silences | List the existing silences
       ansible.builtin.uri:

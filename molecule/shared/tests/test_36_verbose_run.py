@@ -1,6 +1,6 @@
-"""Run site.yml with the oldest and the newest supported ansible-core, with `-vvv --diff`.
+"""Run site.yml with `-vvv --diff`.
 
-The runs change nothing, their output is not over-redacted, and no secret appears in the output or in any process.
+The run changes nothing, its output is not over-redacted, and no secret appears in the output or in any process.
 """
 
 from __future__ import annotations
@@ -8,8 +8,6 @@ from __future__ import annotations
 import contextlib
 import json
 import subprocess
-import sys
-import sysconfig
 import threading
 import time
 from collections.abc import Iterator
@@ -17,48 +15,16 @@ from pathlib import Path
 
 import pytest
 
-from tests.releases import GOTOOLCHAIN
 from tests.support import ROOT
 from tests.support.collection.credentials import MASTER, secret
-from tests.support.scenario.hosts import NODES, PATIENCE, PLAN, SCENARIO, STATE
-from tests.support.scenario.playbooks import command
+from tests.support.scenario.hosts import NODES, PATIENCE, SCENARIO
+from tests.support.scenario.playbooks import command, environment
 
-# The ansible-core and Python versions to test, chosen by the scenario's Debian release: the oldest supported on Debian 12, the
-# newest on 13.
-VERSION, PYTHON = {
-    "bookworm": ("ansible-core==2.19.14", "3.11"),
-    "trixie": ("ansible-core==2.22.0", "3.13"),
-}[PLAN["suite"]]
 SECRETS = {
     "master": MASTER,
     "key": "PRIVATE KEY-----",
     **{name: secret(name) for name in ("root", "user:edge", "user:ocr", "prometheus", "grafana")},
 }
-
-
-@pytest.fixture
-def libraries() -> Path:
-    """Install the chosen ansible-core and return its directory."""
-    target = STATE / "ansible-versions"
-    subprocess.run(
-        [
-            str(Path(sys.executable).with_name("uv")),
-            "pip",
-            "install",
-            "--quiet",
-            "--target",
-            str(target),
-            "--python-version",
-            PYTHON,
-            "--only-binary",
-            ":all:",
-            VERSION,
-            "--requirement",
-            str(ROOT / "requirements.txt"),
-        ],
-        check=True,
-    )
-    return target
 
 
 def containers(*options: str) -> set[str]:
@@ -108,51 +74,12 @@ def watched_processes() -> Iterator[set[str]]:
 
 
 @pytest.mark.nightly
-def test_run_with_the_oldest_or_newest_supported_ansible_core_changes_nothing(libraries):
-    image = subprocess.run(
-        ["docker", "inspect", "--format", "{{.Image}}", f"molecule-{SCENARIO}-{NODES[0]}"],
-        text=True,
-        capture_output=True,
-        check=True,
-    ).stdout.strip()
-    # The directory that holds the collections bundled with the Python package `ansible`.
-    collections = sysconfig.get_path("purelib")
-    settings = {
-        "PYTHONPATH": str(libraries),
-        "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
-        "HOME": "/root",
-        "GOTOOLCHAIN": GOTOOLCHAIN,
-        "LC_ALL": "C.UTF-8",
-        "ANSIBLE_COLLECTIONS_PATH": f"{ROOT}/collections:{collections}",
-        "MOLECULE_EPHEMERAL_DIRECTORY": str(STATE),
-    }
-    _ansible, _playbook, *arguments = command("site")
+def test_verbose_run_changes_nothing_and_shows_no_secret():
     with watched_processes() as found:
         done = subprocess.run(
-            [
-                "docker",
-                "run",
-                "--rm",
-                "--network",
-                f"oracle1-molecule-{SCENARIO}",
-                *(word for item in settings.items() for word in ("--env", "=".join(item))),
-                *(
-                    word
-                    for path in (ROOT, STATE, collections)
-                    for word in ("--volume", f"{path}:{path}")
-                ),
-                "--workdir",
-                str(ROOT),
-                image,
-                "python3",
-                "-m",
-                "ansible",
-                "playbook",
-                "site.yml",
-                "-vvv",
-                "--diff",
-                *arguments,
-            ],
+            command("site", "-vvv", "--diff"),
+            cwd=ROOT,
+            env=environment(),
             text=True,
             capture_output=True,
             check=False,
