@@ -8,6 +8,7 @@ breaking_changes:
   - >-
     MinIO and ``mc`` are built with Go 1.27.5, which the build downloads. With ``GOTOOLCHAIN=local``, install Go 1.27 first.
 minor_changes:
+  - MinIO and ``mc`` are built with newer Go libraries.
   - With ``GOTOOLCHAIN=local``, a Go of a later minor version builds a release too, such as the server of 1.5.0 for a rollback.
   - The execution environment is based on Fedora 45.
 bugfixes:

@@ -8,7 +8,7 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
-      <version>2.61.4</version>
+      <version>2.61.10</version>
     </dependency>
   </dependencies>
 </project>

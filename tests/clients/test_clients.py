@@ -37,18 +37,17 @@ from tests.support.webhook import Receiver
 
 HERE = Path(__file__).resolve().parent
 REPORT = "app/files/report.pdf"
-PYPI = ("awscli==1.46.3", "deltalake==1.7.0", "pyarrow==27.0.0")
+PYPI = ("awscli==1.46.3", "deltalake==1.8.0", "pyarrow==27.0.0")
 # s3fs needs another botocore than the AWS CLI.
 DATA_PYPI = (
-    "duckdb==1.5.5",
-    "duckdb-extension-httpfs==1.5.5",
+    "duckdb==2.0.0",
+    "duckdb-extension-httpfs==2.0.0",
     "pandas==3.1.2",
     "pyarrow==27.0.0",
     "s3cmd==2.4.0",
-    "s3fs==2026.9.0",
+    "s3fs==2027.1.0",
 )
-# The AWS SDK for JavaScript, pinned to its last release that supports Debian 12's Node.js 18.
-NPM = ("@aws-sdk/client-s3@3.967.0", "minio@8.0.7")
+NPM = ("@aws-sdk/client-s3@3.1203.0", "minio@8.0.7")
 nightly = pytest.mark.nightly
 
 

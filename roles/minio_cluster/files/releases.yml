@@ -19,24 +19,24 @@ catalogue:
       go: "1.27.5"
       # Go modules that the build upgrades, to fix the vulnerabilities known in December 2026. docs/patches.md explains how to scan for new ones.
       libraries: &libraries
-        filippo.io/edwards25519: v1.1.1
+        filippo.io/edwards25519: v1.2.0
         github.com/Azure/go-ntlmssp: v0.1.1
-        github.com/apache/thrift: v0.24.0
-        github.com/buger/jsonparser: v1.1.2
+        github.com/apache/thrift: v0.25.0
+        github.com/buger/jsonparser: v1.8.0
         github.com/eclipse/paho.mqtt.golang: v1.5.2
         github.com/go-jose/go-jose/v4: v4.1.9
         github.com/golang-jwt/jwt/v4: v4.5.2
-        github.com/klauspost/compress: v1.20.2
+        github.com/klauspost/compress: v1.21.1
         github.com/pkg/sftp: v1.13.13
-        github.com/prometheus/prometheus: v0.311.3
-        github.com/rabbitmq/amqp091-go: v1.14.0
-        go.etcd.io/etcd/client/pkg/v3: v3.5.33
-        go.mongodb.org/mongo-driver: v1.17.7
+        github.com/prometheus/prometheus: v0.317.0
+        github.com/rabbitmq/amqp091-go: v1.17.0
+        go.etcd.io/etcd/client/pkg/v3: v3.5.37
+        go.mongodb.org/mongo-driver: v1.17.10
         go.opentelemetry.io/otel/sdk: v1.48.0
         golang.org/x/crypto: v0.62.0
         golang.org/x/net: v0.65.0
         golang.org/x/text: v0.45.0
-        google.golang.org/grpc: v1.83.2
+        google.golang.org/grpc: v1.86.0
     advisories:
       - CVE-2026-40344
       - CVE-2026-41145
