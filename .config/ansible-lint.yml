@@ -25,3 +25,5 @@ exclude_paths:
 kinds:
   - vars: "**/molecule/*/vars.yml"
   - inventory: "**/molecule/*/hosts.yml"
+# ansible-lint does not list this version yet.
+supported_ansible_also: ["2.22"]

@@ -257,7 +257,7 @@ def test_error_explains_the_fix_when_awx_cannot_reach_ansible_galaxy(awx):
 def test_playbook_fails_if_awx_cannot_read_the_inventory(awx):
     """AWX imports an inventory without the vault password, so the import fails if group_vars has an encrypted file."""
     vault = awx.repository / "inventories/staging/group_vars/all/vault.yml"
-    done = run(awx, *encrypt(awx, vault, "vault_smtp_password: secret\n"))
+    done = run(awx, *encrypt(awx, vault, "vault_smtp_password: a-long-password\n"))
     said = " ".join(done.stdout.split())
     assert done.returncode != 0 and "no vault secrets found" in said
     assert "Move encrypted files out of group_vars" in said

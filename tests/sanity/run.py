@@ -18,6 +18,7 @@ import re
 import shutil
 import subprocess
 import sys
+import sysconfig
 import time
 from pathlib import Path
 
@@ -101,6 +102,16 @@ def make_home() -> None:
     )
 
 
+def use_released_dill() -> None:
+    """Make ansible-test install pylint's dependency dill from the package index. It would download a commit from GitHub."""
+    data = Path(sysconfig.get_path("purelib"), "ansible_test/_data")
+    pins = data / "requirements/sanity.pylint.txt"
+    text = re.sub(r"(?m)^dill @ .*", "dill==0.4.1", pins.read_text(encoding="utf-8"))
+    # The file is a hard link into uv's cache.
+    pins.unlink()
+    pins.write_text(text, encoding="utf-8")
+
+
 def run(title: str, command: list[str], cwd: Path) -> bool:
     """Run one tool with its output on the console, and return whether it succeeded."""
     started = time.monotonic()
@@ -132,6 +143,7 @@ def main() -> int:
 
     copy = make_copy()
     make_home()
+    use_released_dill()
     chosen = [word for name in options.test for word in ("--test", name)] + [
         word for name in options.skip_test for word in ("--skip-test", name)
     ]

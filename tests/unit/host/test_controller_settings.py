@@ -137,7 +137,7 @@ def test_unrecognized_sudo_password_prompt_fails_with_a_hint_to_check_ansible_be
         tmp_path,
         "preflight.yml",
         "-e",
-        "ansible_become_password=x",
+        "ansible_become_password=a-long-password",
         ANSIBLE_SSH_EXECUTABLE=str(tmp_path / "ssh"),
         ANSIBLE_BECOME_EXE=str(tmp_path / "sudo"),
         ANSIBLE_TIMEOUT="2",
