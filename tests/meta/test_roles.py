@@ -44,7 +44,9 @@ def test_every_ansible_task_passes_each_style_check(rule: Callable[[Task], list[
 
 def test_task_names_that_molecule_tests_wait_for_exist_in_roles_or_playbooks() -> None:
     """Molecule tests look for certain tasks by their names. Without this check, renaming such a task would fail only in the nightly run."""
-    titles = {task.name for task in repository.tasks()}
+    # A run never shows the name of an import.
+    imports = {"ansible.builtin.import_tasks", "ansible.builtin.import_role"}
+    titles = {task.name for task in repository.tasks() if not imports & task.data.keys()}
     named = [
         (path, title)
         for path in repository.under("molecule/", suffix=".py")

@@ -108,7 +108,7 @@ class TestWhileAHostIsDead:
         run = play(
             "restore", *limit, *(f"-eminio_backup_restore_{k}={v}" for k, v in options.items())
         )
-        assert run.result("restore | Restore the backup")["restore"]["problems"] == []
+        assert run.result("load | Restore the backup")["restore"]["problems"] == []
         # The playbook ends with verify.yml, which fails while a node is down.
         assert f"nodes: {DEAD} is offline" in run.text, run.text[-3000:]
 

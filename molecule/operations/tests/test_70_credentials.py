@@ -57,10 +57,12 @@ def test_rotation_deploys_only_if_a_host_needs_another_credential(cluster):
     succeeds("monitoring", "-e", "minio_prometheus_web_password=only-for-one-run")
     run = rotate(**{"user:ocr": 2})
     assert deploys(run) and any("minio_prometheus" in name for name in run.changed())
+    assert not deploys(rotate(**{"user:ocr": 2}))
 
     # Restore the original key for later tests.
     forget_retired(lambda *argv: cluster.mc(*argv).stdout)
-    assert not deploys(rotate())
+    succeeds("configure", "-e", "minio_secret_update=true")
+    assert cluster.refusals("ocr", secret("user:ocr")) == {""}
 
 
 def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket):

@@ -264,7 +264,7 @@ def test_backup_made_by_the_earlier_collection_release_is_still_readable(cluster
         "-eminio_backup_restore_confirm=oracle1",
         "-eminio_backup_restore_overwrite=true",
     )
-    held = done.result("restore | Restore the backup")["restore"]
+    held = done.result("load | Restore the backup")["restore"]
     assert "oracle1-backups" in held["buckets"] and held["identities"]["users"] > 1
 
 

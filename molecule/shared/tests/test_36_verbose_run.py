@@ -17,7 +17,7 @@ import pytest
 
 from tests.support import ROOT
 from tests.support.collection.credentials import MASTER, secret
-from tests.support.scenario.hosts import NODES, PATIENCE, SCENARIO
+from tests.support.scenario.hosts import LAB, NODES, PATIENCE, SCENARIO
 from tests.support.scenario.playbooks import command, environment
 
 SECRETS = {
@@ -93,4 +93,4 @@ def test_verbose_run_changes_nothing_and_shows_no_secret():
     } == set()
     assert "REDACTED" not in told
     recap = done.stdout.rpartition("PLAY RECAP")[2]
-    assert recap.count("changed=0 ") == len(NODES) + 1, recap
+    assert recap.count("changed=0 ") == len(LAB) + 1, recap
