@@ -1,6 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
+# pylint: disable=ansible-bad-function  # run_command needs a module object, and has no timeout.
 """Decrypt and verify a backup made by the minio_backup role, and restore it into a cluster."""
 
 from __future__ import annotations

@@ -114,7 +114,7 @@ class PrometheusError(Exception):
 def bcrypt_hash(password: str, salt: str) -> str:
     """The bcrypt hash of a password, identical on every controller.
 
-    Ansible's own `password_hash` gives different results in ansible-core 2.19 and 2.22.
+    Ansible's own `password_hash` gives different results in different versions of Ansible.
     """
     try:
         import bcrypt
