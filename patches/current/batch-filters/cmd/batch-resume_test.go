@@ -1,9 +1,6 @@
 // Copyright (c) 2026 the oracle1.minio maintainers
 // SPDX-License-Identifier: AGPL-3.0-or-later
 
-// Upstream's expiry job reads its status for the notification while it saves that status.
-//go:build !race
-
 package cmd
 
 import (
