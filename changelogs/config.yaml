@@ -20,11 +20,11 @@ use_fqcn: true
 vcs: auto
 trivial_section_name: trivial
 sections:
+  - [breaking_changes, Breaking Changes / Porting Guide]
+  - [removed_features, Removed Features]
+  - [deprecated_features, Deprecated Features]
   - [major_changes, Major Changes]
   - [minor_changes, Minor Changes]
-  - [breaking_changes, Breaking Changes / Porting Guide]
-  - [deprecated_features, Deprecated Features]
-  - [removed_features, Removed Features (previously deprecated)]
   - [security_fixes, Security Fixes]
   - [bugfixes, Bugfixes]
   - [known_issues, Known Issues]

@@ -16,6 +16,7 @@ extensions = ["myst_parser", "sphinx_copybutton"]
 root_doc = "README"
 include_patterns = [
     "README.md",
+    "CHANGELOG.md",
     "CONTRIBUTING.md",
     "SECURITY.md",
     "docs/**.md",

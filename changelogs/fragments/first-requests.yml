@@ -1,8 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    server - a new IAM or session policy is rejected if it negates with ``ForAnyValue`` or ``ForAllValues``, or has ``NumericNotEquals`` or
-    ``DateNotEquals`` in a Deny, because the server evaluates these otherwise than AWS. Stored policies work as before.
 security_fixes:
   - >-
     bucket, apply - a bucket is created together with its policy, versioning, default retention and encryption, also on linked sites.

@@ -1,9 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    A bucket's quota refuses the first write that does not fit, also a part, a completion or a replica. A burst over several nodes can exceed it by
-    one second of traffic. Up to 1.5.0, a bucket took all uploads until the scanner had counted it. Before the update, raise each quota that
-    ``mc du --versions`` shows as exceeded, or that a regular upload exceeds until its cleanup.
 bugfixes:
   - A delete, an overwrite or an expiry frees a bucket's quota at once.
   - >-

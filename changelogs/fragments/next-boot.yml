@@ -1,14 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    move_live.yml - both directions of the replication use TLS, because they carry objects and the secret keys of users. The old cluster needs
-    an ``https`` URL, and must trust the new CA. Add ``-e minio_move_plain_text=true`` to replicate as before.
-  - >-
-    minio_host, minio_tls, minio_server, minio_lb, minio_prometheus, minio_watchdog - on its own, a role first runs preflight and locks the cluster.
-    With DNS names, it could break the monitoring and end green. Correct what ``preflight.yml`` reports.
-  - >-
-    minio_server - a drive that has only a ``path`` gets ``nofail`` and a device timeout in ``/etc/fstab``, or a line if nothing would mount it
-    at boot. If another tool manages that file, add the two options there.
 minor_changes:
   - verify.yml - the check ``next boot`` fails if a drive would not be mounted, and ``VIP failover`` if a load balancer could not take the VIP.
   - minio_prometheus - the alert ``MinioVipNotReady`` fires for a load balancer that could not take the VIP.

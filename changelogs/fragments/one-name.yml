@@ -1,16 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    Every playbook, and every role on its own, stops before its first change if a variable's name is misspelt, and names the nearest one.
-    Up to 1.5.0, ``rewind.yml -e minio_rewind_kye=report.pdf`` rewound the whole bucket. Run ``preflight.yml``, which lists all such names.
-    Rename a variable of your own if it begins with one of our prefixes, such as ``minio_server_``, if it is a near miss of ours, or if it begins
-    with ``minio_`` and is given with ``-e``, in an AWX survey or in ``minio_awx_secrets``.
-  - >-
-    Text in ``-e`` that is no ``NAME=VALUE`` pair stops the run. Ansible cut ``-e "minio_rewind_prefix=annual reports/"`` at the space.
-    Write ``-e "minio_rewind_prefix='annual reports/'"``.
-  - >-
-    ``rewind.yml`` refuses an empty ``minio_rewind_key`` or ``minio_rewind_prefix``, which selected the whole bucket. Leave the variable out instead.
-    In an AWX survey, an empty answer still means all keys.
 removed_features:
   - |
     The names of version 0.1.0 are gone. Use the new name, or delete the line:

@@ -1,6 +1,4 @@
 ---
-breaking_changes:
-  - status.yml - prints a table instead of YAML. For the data, call the module ``cluster_info``.
 minor_changes:
   - >-
     status.yml - shows health, nodes, drives, space, the forecast, the largest buckets, repairs, the last backup, replication, certificates

@@ -1,15 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    ``retrieve.yml`` brings back only the current version of each key, and no deleted or expired key. Up to 1.5.0 it copied the whole history,
-    which could fill the cluster. For a lost cluster, add ``-e minio_retrieve_history=true``.
-  - >-
-    ``retrieve.yml`` refuses ``minio_recovery_keep``. Write ``minio_retrieve_newer=skip`` for ``primary``, and ``minio_retrieve_newer=restore``
-    for ``standby``.
-  - >-
-    ``retrieve.yml`` needs the default build on the cluster, because the controller no longer copies objects. Update the cluster first.
-    It refuses locked versions for a bucket without object lock, where they lost their locks. Create the bucket with ``object_lock``,
-    or copy those keys with ``mc cp``.
 minor_changes:
   - >-
     ``retrieve.yml`` takes ``minio_retrieve_time``, and then brings back each key as it was, from the cluster's own versions or from a replica.

@@ -1,8 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    The playbooks reject an unknown tag in ``--tags`` or ``--skip-tags`` before any change, and name their tags. Up to 1.5.0,
-    ``site.yml --tags nginx`` deployed no load balancer and succeeded. Correct or remove the tag. Your own playbooks are not checked.
 bugfixes:
   - The alert ``MinioDriveErrors`` ends when the drive is replaced. It used to fire for the new drive.
   - Git ignores ``.reports`` in the inventory and the default folder ``drift``, also in a project of your own.
