@@ -28,15 +28,15 @@ breaking_changes:
     - **AWX:** ``awx.awx`` no longer comes with this collection. Run ``ansible-galaxy collection install awx.awx``, then
       `build a new image and run awx.yml <docs/update.md#after-the-update>`__, which also updates the surveys.
   - |
-    **Step 2: Correct the inventory until** ``playbooks/preflight.yml`` **passes.** It changes nothing.
+    **Step 2: Correct the inventory.** Run ``playbooks/preflight.yml``, which changes nothing, until it passes.
 
     - **A cluster without encryption at rest** must set ``minio_server_encryption``, because each of its drives holds all secret keys.
       ``none`` changes nothing. ``buckets``, the default for new clusters, encrypts accounts and settings, but no object. It restarts all nodes
       together once, cannot be undone, and calls for a `rotation of the secrets <docs/encryption.md#switch-it-on-in-an-existing-cluster>`__.
       With ``buckets``, put the key into the vault before you ever change the master secret.
     - **An unknown variable** stops every playbook, which names the nearest known one. Up to 1.5.0, ``rewind.yml -e minio_rewind_kye=report.pdf``
-      rewound the whole bucket. A misspelt variable had no effect, so check what it does once it is right. The names of version 0.1.0 are in
-      the table under "Removed Features", and so is ``minio_topology_set_aside``.
+      rewound the whole bucket. A misspelt variable had no effect, so check what it does once it is right. "Removed Features" lists
+      the names of version 0.1.0, and ``minio_topology_set_aside``.
     - **Rename a variable of your own** if it begins with `one of our prefixes <docs/reference/checks.md#names-of-variables>`__, such as
       ``minio_server_``, or nearly matches one of ours. Also rename it if it begins with ``minio_`` and comes from ``-e``, an AWX survey or
       ``minio_awx_secrets``.
@@ -45,8 +45,8 @@ breaking_changes:
     - **A master secret** that begins or ends with an invisible character gets a warning. Leave it as it is. Preflight refuses it for a new cluster,
       so set ``minio_preflight_keep_master_secret: true`` to rebuild yours on blank hosts.
   - |
-    **Step 3: Correct the manifest until** ``playbooks/configure.yml --check --diff`` **shows only changes that you want.** The same rules hold for
-    the modules, so run your own playbooks with ``--check --diff``, too.
+    **Step 3: Correct the manifest.** Run ``playbooks/configure.yml --check --diff`` until it shows only changes that you want. The same rules hold
+    for the modules, so run your own playbooks with ``--check --diff``, too.
 
     - **Input that was misread is rejected**, and the error names the place. Check what it has deleted or granted so far: ``prefix: #recycle/``
       expired the whole bucket, an empty CORS file allowed all origins, and a missing comma in JSON cancelled a Deny.
@@ -110,7 +110,7 @@ breaking_changes:
       ``NewerNoncurrentVersions`` in a transition. Remove them from your requests.
     - **All conditions of a POST policy** are enforced, also a ``content-length-range`` of 0. Remove those that your form does not meet.
   - |
-    **Step 5: Run** ``site.yml --check --diff``\ **, and then** ``site.yml``\ **.** It builds the server, and restarts one node at a time.
+    **Step 5: Update the cluster.** Run ``site.yml --check --diff``, and then ``site.yml``. That builds the server, and restarts one node at a time.
 
     - **Every node gets the package** ``python3-cryptography``. Air-gapped nodes need it in the bundle or your mirror. If
       ``ansible_python_interpreter`` is not the distribution's Python, install ``cryptography`` for that Python.

@@ -115,6 +115,18 @@ def _without_internal(plugins: Any) -> Any:
     return {kind: kept for kind, listed in plugins.items() if (kept := _without_internal(listed))}
 
 
+def _readable(markdown: str) -> str:
+    """Replace antsibull-changelog's HTML and escapes, so that a name can be read and copied in a terminal."""
+
+    def plain(found: re.Match[str]) -> str:
+        if found["code"]:
+            return "`" + re.sub(r"\\(.)", r"\1", found["code"]) + "`"
+        return found["block"] or found["mark"] or "**"
+
+    parts = r"(?P<block>```.*?```)|<code>(?P<code>.*?)</code>|</?strong>|\\(?P<mark>[-.,:;'\"()#=/]|(?<=\w\\)_(?=\w))"
+    return re.sub(parts, plain, markdown, flags=re.DOTALL)
+
+
 def write_changelog(version: str) -> None:
     """Run antsibull-changelog on a copy, because it writes and deletes in several steps."""
     with tempfile.TemporaryDirectory() as temporary:
@@ -137,8 +149,9 @@ def write_changelog(version: str) -> None:
         (copy / CHANGES).write_text(yaml.safe_dump(changes), encoding="utf-8")
         _run("antsibull-changelog", "reformat", cwd=copy)
         _run("antsibull-changelog", "generate", cwd=copy)
-        for name in (CHANGES, "CHANGELOG.md"):
-            frozen.write(ROOT / name, (copy / name).read_text(encoding="utf-8"))
+        frozen.write(ROOT / CHANGES, (copy / CHANGES).read_text(encoding="utf-8"))
+        rendered = (copy / "CHANGELOG.md").read_text(encoding="utf-8")
+        frozen.write(ROOT / "CHANGELOG.md", _readable(rendered))
     for fragment in fragments:
         (ROOT / FRAGMENTS / fragment.name).unlink()
 

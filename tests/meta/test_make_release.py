@@ -21,6 +21,11 @@ from tests.releases import FROZEN, VERSIONS
 
 LAST, NEW, NEXT = FROZEN[-1], "98.0.0", "99.0.0"
 PATCH, FILE = "set-aside", "patches/current/set-aside/cmd/set-aside.go"
+FRAGMENT = """
+bugfixes:
+  - server - one small fix.
+  - "minio_lb - **keeps** ``*_authoritative: false`` (`why <docs/read_me.md#a-list>`__), also for _all_."
+"""
 # Exits at once, as if killed, when it is about to rename a file to the name in argv[1].
 RELEASE = """
 import os, sys
@@ -112,7 +117,7 @@ def clone(tmp_path: Path) -> Path:
     (clone / "collections/ansible_collections/oracle1").mkdir(parents=True)
     (clone / "collections/ansible_collections/oracle1/minio").symlink_to("../../..")
     (clone / "changelogs/fragments").mkdir()
-    (clone / "changelogs/fragments/fix.yml").write_text("bugfixes:\n  - server - one small fix.\n")
+    (clone / "changelogs/fragments/fix.yml").write_text(FRAGMENT)
     for name, short in {"new_public": "Do it", "new_internal": "Internal. Do it"}.items():
         doc = {"module": name, "short_description": short, "description": short}
         text = yaml.safe_dump({**doc, "version_added": NEW})
@@ -143,7 +148,10 @@ def test_fix_of_a_patch_is_released_by_one_command(clone: Path, tmp_path: Path) 
     }
     changelog = yaml.safe_load(released["changelogs/changelog.yaml"])["releases"][NEW]
     assert [module["name"] for module in changelog["modules"]] == ["new_public"]
-    assert b"one small fix" in released["CHANGELOG.md"]
+    assert (
+        rb"* minio_lb - **keeps** `*_authoritative: false` ([why](docs/read_me.md#a-list)), also for \_all\_."
+        in released["CHANGELOG.md"]
+    )
 
     # The archive alone gives the new and the earlier build.
     with tarfile.open(clone / f"build/oracle1-minio-{NEW}.tar.gz") as archive:
