@@ -1104,7 +1104,7 @@ releases:
           all nodes run the default build.
         - The guides describe the default build, and ``docs/other_builds.md`` has
           all that differs on Silo, upstream and older patch sets. ``docs/buckets.md``
-          explains public buckets, versioning, lifecycle rules and tiers, and ``docs/untested.md``
+          explains public buckets, versioning, lifecycle rules and tiers, and ``docs/reference/untested.md``
           lists what is not tested.
         - The sample ``inventories/backup`` installs a backup site of one host, where
           no credential of the cluster can remove a version. ``retrieve.yml`` brings
