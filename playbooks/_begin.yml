@@ -1,5 +1,8 @@
 ---
 # Imported by playbooks that do not run preflight: find the reachable hosts and lock the cluster.
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Check connectivity and lock the cluster
   hosts: "{{ '!all' if __minio_is_part is defined and 'preflight' not in ansible_skip_tags else 'minio_server:minio_lb:minio_monitoring' }}"
   strategy: linear

@@ -1,5 +1,8 @@
 ---
 # Compare all that the manifest replicates with its replicas, and fail if they lack something. It only reads (docs/backup.md).
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Compare the buckets with their replicas
   hosts: minio_server
   strategy: linear

@@ -3,6 +3,9 @@
 #   ansible-playbook playbooks/credentials.yml -i inventories/prod -e minio_credentials=user:ocr
 #     -e minio_credentials_file=ocr.json    write them to a file that only you can read, instead of printing them
 #     -e minio_credentials_dir=ocr          write a folder of configuration files for S3 clients (docs/applications.md)
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Show credentials
   hosts: minio_server
   strategy: linear

@@ -3,6 +3,9 @@
 # secrets. Prints a summary. Read-only, and works while hosts or the cluster are down. In AWX the archive is stored on the hosts.
 #   ansible-playbook playbooks/diagnose.yml -i inventories/prod
 #     -e minio_diagnose_object=BUCKET/KEY     instead, show who has written and deleted this object
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Diagnose the cluster
   hosts: minio_server:minio_lb
   strategy: linear

@@ -1,6 +1,9 @@
 ---
 # Let the other site serve this site's applications (docs/replication.md). It works while this site is down.
 # With --check, it reports whether a failover would work.
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Fail over to the standby
   hosts: minio_server
   strategy: linear

@@ -1,5 +1,8 @@
 ---
 # Open firewall ports and install certificates on every host. Other playbooks import this before they install services.
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Uninstall services from hosts that left a group
   ansible.builtin.import_playbook: _leave.yml
 

@@ -1,6 +1,9 @@
 ---
 # Replace a failed, wiped or missing drive and wait until it is healed. First put the new device into the node's minio_server_drives.
 #   ansible-playbook playbooks/replace_drive.yml -i inventories/prod -e minio_topology_host=minio2 -e minio_topology_drive=/mnt/minio/drive1
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Validate the replacement target
   hosts: localhost
   connection: local

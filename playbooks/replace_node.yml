@@ -1,6 +1,9 @@
 ---
 # Deploy a reinstalled host, or a new host with the same name, and wait until its drives are healed.
 #   ansible-playbook playbooks/replace_node.yml -i inventories/prod -e minio_topology_host=minio2
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Validate the replacement target
   hosts: localhost
   connection: local

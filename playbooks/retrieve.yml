@@ -2,6 +2,9 @@
 # Bring back an object or a bucket as it is on its replica, or as it was at a time (docs/backup.md).
 #   ansible-playbook playbooks/retrieve.yml -i inventories/prod -e minio_retrieve_path=oracle1-backups/report.pdf
 #     [-e minio_retrieve_time=2026-01-31T13:55+01:00]
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Bring back objects
   hosts: minio_server
   strategy: linear

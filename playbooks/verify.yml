@@ -1,5 +1,8 @@
 ---
 # Verify the cluster: nodes, drives, quorum, versions, certificates, monitoring, and an S3 round trip through the load balancer.
+- name: Check the inventory
+  ansible.builtin.import_playbook: _inventory.yml
+
 - name: Probe every node, load balancer and monitor
   hosts: minio_server:minio_lb:minio_monitoring
   strategy: linear

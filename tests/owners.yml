@@ -79,7 +79,7 @@ molecule-full:
   - plugins/modules/{lb_drain,port_probe,server_*}.py
   - plugins/lookup/*
   - roles/minio_operations/{tasks/main.yml,tasks/upgrade.yml,defaults/main/upgrade.yml}
-  - playbooks/{_begin,_end,_services,backup,deploy,destroy,diagnose,monitoring,prepare,restart,restore,site,upgrade}.yml
+  - playbooks/{_begin,_end,_inventory,_services,backup,deploy,destroy,diagnose,monitoring,prepare,restart,restore,site,upgrade}.yml
   - "{ansible.cfg,site.yml,requirements.yml,collections/*,playbooks/collections,inventories/prod/*}"
   - "{README.md,docs/getting_started.md}"
   - "{.config/molecule,lab,tests/grafana,tests/resilience,tests/support/scenario}/*"

@@ -111,6 +111,7 @@ breaking_changes:
     - **All conditions of a POST policy** are enforced, also a ``content-length-range`` of 0. Remove those that your form does not meet.
   - |
     **Step 5: Update the cluster.** Run ``site.yml --check --diff``, and then ``site.yml``. That builds the server, and restarts one node at a time.
+    If you chose ``buckets`` in step 2, all nodes restart together instead. Rotate the secrets afterwards.
 
     - **Every node gets the package** ``python3-cryptography``. Air-gapped nodes need it in the bundle or your mirror. If
       ``ansible_python_interpreter`` is not the distribution's Python, install ``cryptography`` for that Python.

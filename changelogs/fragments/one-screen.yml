@@ -9,4 +9,6 @@ minor_changes:
   - diagnose.yml - ``minio_diagnose_object`` shows who has written and deleted an object, in one sorted table.
   - minio_server - ``minio_server_directives`` adds your own directives to ``minio.service``.
 bugfixes:
+  - With a mistyped or missing ``-i``, ``verify.yml``, ``configure.yml``, ``backup.yml`` and other playbooks did nothing, and succeeded. They now fail.
+  - credentials.yml - the file ``env`` also sets ``CURL_CA_BUNDLE``, because curl prefers a value that the shell already has.
   - report.yml, minio_grafana - with less than an hour of metrics, "Days until full" says "too early" instead of "never".

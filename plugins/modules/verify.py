@@ -159,6 +159,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify i
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_failure import (
     failure,
+    silent_hosts,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_services import (
     check_boot,
@@ -205,7 +206,7 @@ def main() -> None:
     checks += check_services(params["probes"])
     checks += check_boot(params["probes"]) + check_failover(params["probes"])
     checks += check_public_names(params["probes"], wanted.certificate_days)
-    checks += check_targets(params["monitors"])
+    checks += check_targets(params["monitors"], silent_hosts(params["probes"]))
     # Before the first request, which fails if the server's configuration is lost.
     if params["redundancy"]:
         checks += check_damage(params["redundancy"])

@@ -196,9 +196,11 @@ def _put(
         command = item["validate"].replace("%s", shlex.quote(source))
         code, said, complained = module.run_command(command)
         if code:
+            # With the temporary name, each host's message would differ.
+            reason = (said + complained).strip().replace(source, item["path"])
             raise CannotWrite(
                 f"{item['path']} was not written, because the new content failed its validation: "
-                f"{(said + complained).strip() or item['validate']}"
+                f"{reason or item['validate']}"
             )
     module.atomic_move(source, item["path"], unsafe_writes=unsafe_writes)
 

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Mapping, Sequence
+from textwrap import shorten
 from typing import Any
 
 from .heal import drive_name
@@ -27,9 +29,13 @@ STEPS = {
 }
 
 
+def silent_hosts(probes: Probes) -> list[str]:
+    return [host for host, seen in probes.items() if (seen or {}).get("status", 0) <= 0]
+
+
 def failure(checks: Sequence[Facts], probes: Probes, info: Facts, nodes: Collection[str]) -> str:
     """Return "" if all checks passed. `info` is the admin API's server info, or empty."""
-    silent = [host for host, seen in probes.items() if (seen or {}).get("status", 0) <= 0]
+    silent = silent_hosts(probes)
     # A host that answers, but not with 200, suffers from a fault of the others.
     first = ("health", *CAUSES) if silent else CAUSES
 
@@ -42,7 +48,7 @@ def failure(checks: Sequence[Facts], probes: Probes, info: Facts, nodes: Collect
     if not bad:
         return ""
     logs = [
-        f"last log lines of {host}:\n  " + "\n  ".join(seen["journal"][-8:])
+        f"last log lines of {host}:\n  " + "\n  ".join(_messages(seen["journal"])[-8:])
         for host, seen in probes.items()
         # Beside a silent host, the logs of the others show only its absence.
         if seen and seen.get("journal") and (host in silent or not silent)
@@ -51,6 +57,19 @@ def failure(checks: Sequence[Facts], probes: Probes, info: Facts, nodes: Collect
     findings = [f"{item['name']}: {item['detail']}" for item in bad]
     steps = [f"Next: {step}"] if step else []
     return "\n".join(["The cluster failed verification.", *findings, *logs, *steps])
+
+
+def _messages(journal: Sequence[str]) -> list[str]:
+    """Return each message once, without the JSON and the stack trace that MinIO logs around it."""
+    found = []
+    for line in journal:
+        try:
+            entry = json.loads(line)
+            said = f"{entry['level']} {(entry.get('error') or entry)['message']}"
+        except (ValueError, LookupError, TypeError):
+            said = line
+        found.append(shorten(said, 300))
+    return list(dict.fromkeys(reversed(found)))[::-1]
 
 
 def _host_step(host: str, probes: Probes, nodes: Collection[str]) -> str:

@@ -40,7 +40,7 @@ def check_services(probes: Results) -> list[dict[str, Any]]:
             for host in named
             if host in states
         ]
-    detail = f"all run on {first(list(states))}"
+    detail = f"those besides MinIO run on {first(list(states))}"
     if timers or named:
         detail += f"; backups are scheduled on {', '.join(timers or named)}"
     return [check("services", [f"{first(faults)}; run site.yml"] if faults else [], detail)]
@@ -106,8 +106,11 @@ def check_public_names(probes: Results, certificate_days: int) -> list[dict[str,
     return [_check("public names", problems, warnings, detail)]
 
 
-def check_targets(monitors: Results) -> list[dict[str, Any]]:
-    """Check that each Prometheus scrapes all hosts, and that the last scrapes succeeded."""
+def check_targets(monitors: Results, silent: Collection[str] = ()) -> list[dict[str, Any]]:
+    """Check that each Prometheus scrapes all hosts, and that the last scrapes succeeded.
+
+    The check `health` has the cause for the `silent` hosts, so their targets are only named.
+    """
     if not monitors:
         return []
     problems, warnings, counts = [], [], []
@@ -123,7 +126,10 @@ def check_targets(monitors: Results) -> list[dict[str, Any]]:
             targets = state["targets"]
             up = sum(target["health"] == "up" for target in targets)
             counts.append(f"{up} of {len(targets)} targets up on {host}")
-            problems += _down(host, targets, required=True)
+            down = [one for one in targets if one["health"] == "down" and one["required"]]
+            if away := sorted({one["host"] for one in down}.intersection(silent)):
+                problems.append(f"{host} cannot scrape {first(away)}")
+            problems += _down(host, [one for one in down if one["host"] not in away], required=True)
             warnings += _down(host, targets, required=False)
             if state["missing"]:
                 problems.append(

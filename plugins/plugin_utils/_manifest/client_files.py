@@ -34,7 +34,13 @@ _NOT_INI_WORDS = (
 # AWS SDK for Go v1 (rclone, the Docker registry), so the generated AWS profile names the CA file.
 _UNSET = "AWS_CA_BUNDLE AWS_ENDPOINT_URL_S3 AWS_PROFILE AWS_DEFAULT_PROFILE AWS_SESSION_TOKEN"
 _ABSENT = {"state": "absent"}
-_CA_VARIABLES = ("SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "RCLONE_CA_CERT", "RESTIC_CACERT")
+_CA_VARIABLES = (
+    "SSL_CERT_FILE",
+    "CURL_CA_BUNDLE",
+    "NODE_EXTRA_CA_CERTS",
+    "RCLONE_CA_CERT",
+    "RESTIC_CACERT",
+)
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ __minio_report_services:
   minio-renew.timer: "{{ minio_tls_source == 'private_ca' and minio_tls_renew_years | default(5) | int > 0 }}"
   nginx.service: "{{ __minio_is_balancer }}"
   minio-lb-address.service: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
+  minio-lb-clients.service: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
   minio-lb-watch.service: "{{ __minio_is_balancer and minio_lb_address | length > 0 }}"
   minio-lb-disk.timer: "{{ __minio_is_balancer }}"
   minio-lb-acme.timer: "{{ __minio_is_balancer and minio_lb_acme_names | length > 0 }}"

@@ -56,6 +56,12 @@ def test_client_env_file_quotes_special_shell_characters(tmp_path):
     assert said == f"{SECRET}|/etc/it's $HOME/ca.crt||"
 
 
+def test_client_env_file_replaces_the_ca_that_curl_prefers(tmp_path):
+    env = written(tmp_path)["env"]["secret"]
+    script = f'CURL_CA_BUNDLE=/etc/other.crt\n{env}printf %s "$CURL_CA_BUNDLE"'
+    assert subprocess.check_output(["sh", "-c", script], text=True) == f"{tmp_path}/ca.crt"
+
+
 def test_client_files_mention_no_ca_certificate_when_tls_is_off(tmp_path):
     files = written(tmp_path, ca="", endpoint="http://192.0.2.10:9000/")
     assert files["ca.crt"]["state"] == files["mc/certs/CAs/ca.crt"]["state"] == "absent"

@@ -136,6 +136,12 @@ def test_failed_validation_shows_both_output_streams(tmp_path):
     assert found["msg"].endswith("validation: bad peer\n42")
 
 
+def test_failed_validation_names_the_file_and_not_its_temporary_copy(tmp_path):
+    validate = "sh -c 'echo %s:1: wrong; false'"
+    found = run(files=[{"path": f"{tmp_path}/a", "content": "bad\n", "validate": validate}])
+    assert found["msg"].endswith(f"validation: {tmp_path}/a:1: wrong")
+
+
 def test_validate_command_gets_the_file_path_even_inside_a_quoted_shell_command(tmp_path):
     found = run(
         files=[

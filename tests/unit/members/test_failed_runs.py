@@ -10,7 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import protection, verify
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
+    protection,
+    verify,
+    verify_services,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_failure import (
     failure,
 )
@@ -228,6 +232,29 @@ def test_verification_names_the_cause_before_its_consequences(probe, info, cause
     _title, *findings, last = failure(checks, probes, info, NODES).splitlines()
     assert findings[0].startswith(cause) and last.startswith("Next: ") and step in last
     assert len(findings) == sum(not check["ok"] for check in checks)
+
+
+def test_log_of_a_node_has_each_message_once_and_no_stack_trace():
+    error = {"level": "ERROR", "error": {"message": "no quorum", "source": ["main.go:1"]}}
+    stop = {"level": "INFO", "message": "Exiting on signal"}
+    journal = [*map(json.dumps, (error, stop, error)), "Stopped minio.service", "42"]
+    probes = {"minio2": {"status": 0, "error": "refused", "journal": journal}}
+    said = failure([verify.check("health", ["refused"], "")], probes, {}, NODES)
+    assert [line.strip() for line in said.splitlines()[3:-1]] == [
+        "INFO Exiting on signal",
+        "ERROR no quorum",
+        "Stopped minio.service",
+        "42",
+    ]
+
+
+def test_targets_of_a_silent_host_get_no_remedy_of_their_own():
+    down = {"health": "down", "required": True, "error": "timeout"}
+    targets = [{**down, "job": job, "host": "minio2"} for job in ("node", "minio")]
+    monitors = {"mon1": {"prometheus": {"error": "", "missing": [], "targets": targets}}}
+    (found,) = verify_services.check_targets(monitors, ["minio2"])
+    assert (found["ok"], found["detail"]) == (False, "mon1 cannot scrape minio2")
+    assert "run monitoring.yml" in verify_services.check_targets(monitors, ["minio3"])[0]["detail"]
 
 
 def test_no_drive_is_proposed_for_replacement_while_two_are_dead():

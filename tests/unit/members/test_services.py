@@ -39,7 +39,8 @@ def probe(tmp_path, monkeypatch):
 def test_unit_must_run_and_be_enabled(probe, shown, fault):
     (found,) = verify_services.check_services({"a": probe(), "b": probe(shown), "c": None})
     failure = f"minio-watchdog.service is {fault} on b; run site.yml"
-    assert (found["ok"], found["detail"]) == (not fault, failure if fault else "all run on a, b")
+    success = "those besides MinIO run on a, b"
+    assert (found["ok"], found["detail"]) == (not fault, failure if fault else success)
 
 
 @pytest.mark.parametrize(

@@ -233,10 +233,22 @@ def test_reference_to_an_undefined_variable_is_reported(preflight):
     assert "is not set" not in output
 
 
-def test_inventory_without_nodes_is_rejected(preflight):
-    output, status, _connected = preflight({}, os.devnull)
-    assert status != 0
-    assert "The inventory has no hosts in the group minio_server" in output
+# awx.yml runs on the controller.
+PUBLIC = sorted({path.stem for path in ROOT.glob("playbooks/[a-z]*.yml")} - {"awx"})
+
+
+@pytest.mark.parametrize(
+    "playbook",
+    [
+        pytest.param(name, marks=[] if name in ("preflight", "verify") else pytest.mark.nightly)
+        for name in PUBLIC
+    ],
+)
+def test_mistyped_inventory_is_rejected(preflight, playbook, tmp_path):
+    output, status, _connected = preflight(
+        {}, tmp_path / "prd", "--check", "--diff", playbook=playbook
+    )
+    assert status != 0 and "The inventory has no hosts" in output, output
 
 
 PLACES = {

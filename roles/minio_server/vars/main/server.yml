@@ -179,7 +179,7 @@ __minio_server_files:
     content: "{{ lookup('oracle1.minio.template', 'minio.service.j2') }}"
     # systemd only warns of a line that it cannot read. It names the line, so a warning from the user's directives on is an error.
     validate: >-
-      sh -c 'd=$(mktemp -d) && u=$d/{{ __minio_server_unit }} && cp %s $u && systemd-analyze verify $u 2>$d/said; r=$?; cat $d/said;
+      sh -c 'd=$(mktemp -d) && u=$d/{{ __minio_server_unit }} && cp %s $u && systemd-analyze verify $u 2>$d/said; r=$?; sed "s|$d/||" $d/said;
       n=$(sed -n "/^# minio_server_directives$/=" $u); for l in $(sed -n "s|^$u:\([0-9]*\):.*|\1|p" $d/said); do [ $l -gt ${n:-$l} ] && r=1; done;
       rm -r $d; exit $r'
 # MinIO's configuration file. The MinIO user must own the file, because the server opens it with O_NOATIME. The systemd unit still makes /etc read-only.
