@@ -229,5 +229,7 @@ def test_delete_without_a_reserve_removes_its_version_or_leaves_it_readable(node
         for size, version in versions.items():
             status = nodes.delete(1, path, versionId=version).status
             found[size] = status == 204, nodes.get(2, path, versionId=version).status
-        assert found == {90_000: (False, 200), 4 << 20: (True, 404)}
+        # XFS can have a few blocks to spare, which are enough for the new xl.meta.
+        assert found[90_000] in [(False, 200), *[(True, 404)] * (kind == "xfs")]
+        assert found[4 << 20] == (True, 404)
         assert nodes.get(3, path).body == b"current"
