@@ -116,14 +116,17 @@ def _without_internal(plugins: Any) -> Any:
 
 
 def _readable(markdown: str) -> str:
-    """Replace antsibull-changelog's HTML and escapes, so that a name can be read and copied in a terminal."""
+    """Replace antsibull-changelog's HTML and escapes, so that names can be copied in a terminal."""
 
     def plain(found: re.Match[str]) -> str:
         if found["code"]:
             return "`" + re.sub(r"\\(.)", r"\1", found["code"]) + "`"
         return found["block"] or found["mark"] or "**"
 
-    parts = r"(?P<block>```.*?```)|<code>(?P<code>.*?)</code>|</?strong>|\\(?P<mark>[-.,:;'\"()#=/]|(?<=\w\\)_(?=\w))"
+    parts = (
+        r"(?P<block>```.*?```)|<code>(?P<code>.*?)</code>|</?strong>"
+        r"|\\(?P<mark>[-.,:;'\"()#=/]|(?<=\w\\)_(?=\w))"
+    )
     return re.sub(parts, plain, markdown, flags=re.DOTALL)
 
 
