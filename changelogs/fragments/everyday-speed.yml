@@ -2,5 +2,4 @@
 minor_changes:
   - >-
     ``rotate_credentials.yml`` neither deploys nor verifies if only the keys of users and service accounts have changed since the last ``site.yml``.
-  - An unchanged ``site.yml`` and ``drift.yml`` need less CPU on the controller.
   - apply - returns ``kept_users``, the existing users that ``prune_keep`` names.
