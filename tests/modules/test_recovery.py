@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import sys
 from collections.abc import Iterator
@@ -128,6 +129,10 @@ def test_lost_site_comes_back_with_versions_accounts_tiers_and_encryption(
     replace(drill.berlin)
     assert drill.done("rebuild")["versions"] >= 6
     assert b"<Expiration>" not in must(berlin.get(1, "/data", lifecycle="")).body
+    for check in (True, False):
+        assert re.search(
+            "rules of data would .* Run failback.yml", drill.step("claim", check)["msg"]
+        )
     written[must(paris.request(1, "PUT", "/data/late", body=b"late", keys=KEY)).version] = "late"
     drill.done("failback")
 
@@ -137,6 +142,7 @@ def test_lost_site_comes_back_with_versions_accounts_tiers_and_encryption(
             403 if kind == "bucket" else 200
         )
     assert drill.done("failback")["changes"] == []
+    drill.done("claim")
     module(berlin, "apply", manifest=drill.manifest)
     after = must(berlin.request(1, "PUT", "/data/after", body=b"x", keys=KEY)).version
     assert eventually(lambda: after in version_ids(paris, "/data") and tiered(berlin))
@@ -165,6 +171,19 @@ def test_failback_without_a_rebuild_leaves_the_applications_on_the_standby(
         for action in ("rebuild", "rebuild", "failback"):
             drill.done(action)
         assert drill.berlin.get(1, f"/data/{key}").body == b"x"
+
+
+@pytest.mark.nightly
+def test_printed_command_releases_the_manifest_if_no_failback_is_possible(drill: Drill) -> None:
+    drill.link("bucket")
+    must(drill.berlin.put(1, "/data/before", b"x"))
+    until("its copy", lambda: version_ids(drill.paris, "/data"))
+    drill.done("failover")
+    drill.done("rebuild")
+    drill.paris.kill(1)
+    name = re.search(r"mc admin policy rm ALIAS ([\w-]+)", drill.step("claim")["msg"])[1]
+    must(drill.berlin.delete(1, "/minio/admin/v3/remove-canned-policy", name=name))
+    drill.done("claim")
 
 
 @pytest.mark.nightly

@@ -14,10 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
-    key_list,
-    rewind_times,
-)
+from ansible_collections.oracle1.minio.plugins.module_utils._operations import key_list
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import retrieve_job
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites as recovery
 from tests.modules.backup_sites import NAME, SECRET, SSE_C, Backup, kms, rot, sites
@@ -43,7 +40,6 @@ def receiver() -> Receiver:
 def backup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, receiver: Receiver):
     monkeypatch.setattr(recovery, "PATIENCE", 8)
     monkeypatch.setattr(key_list, "FOLDER", str(tmp_path / "lists"))
-    monkeypatch.setattr(rewind_times, "FOLDER", str(tmp_path / "starts"))
     with sites(tmp_path, receiver.equipment, kms("B"), tls=True) as both:
         both.configure()
         yield both
@@ -335,7 +331,9 @@ def test_backup_site_of_1_5_0_gives_all_but_sse_c_and_its_cluster_is_refused(bac
 
 
 @nightly
-def test_second_run_to_a_time_keeps_what_clients_did_since_the_first(backup: Backup) -> None:
+def test_second_run_to_a_time_keeps_what_clients_did_since_the_first(
+    backup: Backup, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
     for key in ("deleted", "rotten", "stays", "written"):
         backup.put(key, os.urandom(1 << 20))
     time, before = time_of(backup, "written"), served(backup)
@@ -346,8 +344,15 @@ def test_second_run_to_a_time_keeps_what_clients_did_since_the_first(backup: Bac
     assert "1 have failed" in backup.step("retrieve", path=NAME, time=time)
     backup.put("written", b"new work")
     must(backup.cluster.delete(1, f"{BUCKET}/deleted"))
-    assert re.search("2 keys .* changed by clients", backup.step("retrieve", path=NAME, time=time))
+    monkeypatch.setenv("HOME", str(tmp_path / "another-controller"))
+    said = backup.step("retrieve", path=NAME, time=time)
+    assert re.search("2 keys .* changed by clients.* continues the restore that began", said)
     assert served(backup) == {"rotten": b"bad", "stays": before["stays"], "written": b"new work"}
+
+    # A restore to another time ends the unfinished one.
+    assert "failed" not in backup.step("retrieve", path=NAME, time=time_of(backup, "written"))
+    said = backup.step("retrieve", path=NAME, time=time)
+    assert "continues" not in said and served(backup) == {**before, "rotten": b"bad"}
     backup.site.kill(1)
     assert "rewind.yml uses this cluster's" in backup.step("retrieve", path=NAME, time=time)
 

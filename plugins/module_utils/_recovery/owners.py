@@ -66,12 +66,7 @@ def check(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list
         )
     if client.connection.drill and action == "claim":
         return []  # It gets no rules.
-    try:
-        return Claim(client, params).run(manifest)
-    except Unreachable:
-        if action != "claim" or not client.is_read_only:
-            raise
-    return []  # The cluster is not installed yet.
+    return Claim(client, params).run(manifest)
 
 
 class Claim:

@@ -17,7 +17,7 @@ from .._api.errors import NotPossible, Problem, about
 from .._common.basics import size
 from .._engine.progress import Lines
 from .._operations.rewind import check_time
-from .._operations.rewind_times import Undo, instant, listed_time
+from .._operations.rewind_times import instant, listed_time
 from .._operations.versions import Bucket, served, some
 from .._resources.bucket.resource import BUCKET
 from .replicas import copies_of, failure, has_path, is_key, paths_of, replicated
@@ -25,6 +25,7 @@ from .retrieve_bucket import Outcome, Retrieval
 from .retrieve_job import Run, room
 from .retrieve_plan import Planner, Remark, Wish
 from .sites import Manifest, buckets
+from .unfinished import Restore
 
 NEWER = (
     "Add -e minio_retrieve_newer=restore if this cluster has lost those versions, or "
@@ -39,10 +40,10 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     path, outcome = params["path"].partition("/")[2], Outcome(Lines(params["progress_path"]))
     reads = paths_of("minio_recovery_read", params["read"], chosen)
     time = _time(client, list(chosen), params["time"])
+    record = Restore(client, params["path"], time) if time else None
+    began = record.began if record else ""
     with Run(client) as run, contextlib.ExitStack() as stack:
-        # An unfinished restore keeps its start, so that the next run buries no newer change.
-        start = Undo(Bucket(client, "/"), time, params["path"])
-        wish, steps = Wish(time, params["history"], params["newer"], start.saved or run.began), []
+        wish, steps = Wish(time, params["history"], params["newer"], began or run.began), []
         for name, replicas in chosen.items():
             read = path if is_key(path) else reads.get(name)
             step = Retrieval(Planner(Bucket(client, name), replicas, path, read, wish), outcome)
@@ -53,8 +54,8 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
         except NotPossible as problem:
             raise NotPossible(". ".join([*errors, str(problem), "Nothing was changed"])) from None
         if plan and not client.is_read_only:
-            if time:
-                start.save(wish.began)
+            if record:
+                record.begin(wish.began)
             outcome.lines.announce(" ".join(plan))
             for step in steps:
                 try:
@@ -62,6 +63,10 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
                 except Problem as problem:
                     errors.append(f"{step.bucket.name} is unfinished: {problem}")
     report = [*plan, *_report(steps, outcome, client.is_read_only)]
+    if began:
+        report.append(
+            f"This continues the restore that began at {began}, so keys changed since then stay."
+        )
     if params["path"] == "/" and (others := [one for one in buckets(client) if one not in chosen]):
         report.append(f"Left out, because they have no replica: {', '.join(others)}.")
     if outcome.failed:
@@ -71,8 +76,8 @@ def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
         if outcome.failed:
             again += f". {HINT}"
         raise failure(" ".join([*report, ". ".join([*errors, again])]), bool(outcome.done.keys))
-    if not client.is_read_only:
-        start.forget()
+    if record and not client.is_read_only:
+        record.end()
     versions = sum(step.amount.versions for step in steps)
     return {
         "versions": versions if client.is_read_only else outcome.done.versions,
