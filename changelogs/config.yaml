@@ -11,6 +11,7 @@ notesdir: fragments
 output:
   - file: CHANGELOG.md
     format: md
+    global_toc_depth: 1
 prelude_section_name: release_summary
 prelude_section_title: Release Summary
 sanitize_changelog: true

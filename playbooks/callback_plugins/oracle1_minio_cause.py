@@ -3,18 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """End a failed run with its cause and the next command, whichever callback prints the output.
 
-Ansible always loads the callbacks beside a playbook, also in AWX. It calls them in the order of
-their names, so this one comes before the drift callback, which ends the process.
+Ansible always loads the callbacks beside a playbook, also in AWX.
 """
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 from ansible import constants
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._output.failures import Failures
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.failures import DRIFT, Failures
 
 
 class CallbackModule(CallbackBase):
@@ -26,6 +26,9 @@ class CallbackModule(CallbackBase):
     def __init__(self) -> None:
         super().__init__()
         self._failures = Failures()
+
+    def v2_playbook_on_start(self, playbook: Any) -> None:
+        self.disabled = Path(playbook._file_name).resolve() == DRIFT
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         # An ansible-core that is too old has no `task`.

@@ -40,7 +40,7 @@ SLOW_SECONDS = 2.0
 # Seconds after which the message of a failure no longer waits for the end of the run.
 UNTOLD_SECONDS = 10.0
 OURS = "oracle1.minio."
-STATUS = Path(__file__).resolve().parents[2] / "playbooks/status.yml"
+STATUS = failures.PLAYBOOKS / "status.yml"
 
 
 class CallbackModule(Default):
@@ -236,5 +236,5 @@ class CallbackModule(Default):
                 self._display.display(f"New warning: {warning}", color=constants.COLOR_WARN)
             if not ending and not self._summary.check_mode:
                 known_warnings.remember(self._reports, self._warnings)
-        if ending:
+        if ending and self._playbook != failures.DRIFT:
             self._display.display("\n".join(["", *ending]), color=constants.COLOR_ERROR)

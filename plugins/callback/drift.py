@@ -50,14 +50,20 @@ import time
 from pathlib import Path
 from typing import Any
 
+from ansible import constants, context
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift, folders
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift, failures, folders
 
 # The two names under which a task can call the module `apply`, which manages buckets and users. The
 # drift report lists that module's changes under "cluster" instead of a host name.
 CLUSTER = ("oracle1.minio.apply", "apply")
 FILES = {"drift.json", "drift.md"}
+# The next step for each exit code, if no task has ended the run.
+STEPS = {
+    drift.DRIFT: "write these changes into the inventory, or undo them: run site.yml",
+    drift.ERROR: "correct these errors, and run the same command again.",
+}
 
 
 class CallbackModule(CallbackBase):
@@ -71,6 +77,7 @@ class CallbackModule(CallbackBase):
     def __init__(self) -> None:
         super().__init__()
         self._findings = drift.Findings()
+        self._failures = failures.Failures()
         self._playbook = ""
         self._began = time.time()
         self._inventory = ""
@@ -103,13 +110,19 @@ class CallbackModule(CallbackBase):
         if result.task.action in CLUSTER:
             self._take(result)  # One object has failed, and the others were compared.
         if not ignore_errors:
+            self._failures.add_failed(result)
             self._findings.fail(
                 result.host.get_name(),
                 result.task.get_name(),
                 result.result.get("msg") or "failed",
             )
 
+    def v2_runner_item_on_failed(self, result: Any) -> None:
+        if result.result.get("unreachable"):
+            self._failures.add_unreachable(result)
+
     def v2_runner_on_unreachable(self, result: Any) -> None:
+        self._failures.add_unreachable(result)
         self._findings.fail(
             result.host.get_name(),
             result.task.get_name(),
@@ -131,7 +144,14 @@ class CallbackModule(CallbackBase):
         metrics = Path(self.get_option("metrics_dir"))
         if metrics.is_dir():
             _write(metrics / "oracle1_minio_drift.prom", drift.metrics(report))
-        self._display.display(f"\n{text}\n{directory / 'drift.json'}")
+        ending = self._failures.lines(stats)
+        # The last lines name each error once.
+        shown = drift.markdown(report, with_errors=not ending)
+        self._display.display(f"\n{shown}\n{directory / 'drift.json'}")
+        if not ending and (step := STEPS.get(self._findings.status)):
+            ending = [failures.with_command(failures.NEXT + step, context.CLIARGS)]
+        if ending:
+            self._display.display("\n".join(["", *ending]), color=constants.COLOR_ERROR)
         # Override the exit code: ansible-playbook returns 2 for a failed host and 0 for changes,
         # so its own code cannot signal drift.
         raise SystemExit(self._findings.status)

@@ -189,7 +189,7 @@ def document(findings: Findings, playbook: str, began: float, ended: float) -> d
     }
 
 
-def markdown(report: Mapping[str, Any]) -> str:
+def markdown(report: Mapping[str, Any], with_errors: bool = True) -> str:
     def cell(text: str) -> str:
         return " ".join(text.split()).replace("|", "\\|")
 
@@ -221,7 +221,7 @@ def markdown(report: Mapping[str, Any]) -> str:
             for seen in entry["differences"].values()
         ]
         lines.append("")
-    if report["errors"]:
+    if report["errors"] and with_errors:
         lines += ["| host | error | task |", "|---|---|---|"]
         lines += [
             f"| {entry['host']} | {cell(entry['message'])} | {cell(entry['task'])} |"

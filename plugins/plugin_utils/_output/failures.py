@@ -28,6 +28,9 @@ COMPARE = (
     f"{NEXT}if that certificate or key is this cluster's own, check minio_master_secret and the "
     "inventory, and run preflight.yml"
 )
+PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
+# The callback `drift` prints the last lines of this playbook, after its report.
+DRIFT = PLAYBOOKS / "drift.yml"
 # The options that the next command needs, too.
 OTHER_OPTIONS = {
     "extra_vars": "-e",

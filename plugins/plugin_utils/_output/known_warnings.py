@@ -14,6 +14,8 @@ from pathlib import Path
 from .folders import ignored_folder
 
 FILE = "warnings.json"
+# A warning that begins with this is about a change that is still to come, so it stays new.
+IMMINENT = "this run "
 
 
 def _kind(warning: str) -> str:
@@ -31,5 +33,5 @@ def new(folder: Path, warnings: Sequence[str]) -> list[str]:
 def remember(folder: Path, warnings: Sequence[str]) -> None:
     """Where the folder cannot be written, every warning stays new."""
     with contextlib.suppress(OSError):
-        text = json.dumps(list(map(_kind, warnings)))
+        text = json.dumps([_kind(one) for one in warnings if not one.startswith(IMMINENT)])
         (ignored_folder(folder) / FILE).write_text(text, encoding="utf-8")

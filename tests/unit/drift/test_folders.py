@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible.executor.stats import AggregateStats
 
 from ansible_collections.oracle1.minio.plugins.callback import drift
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.folders import ignored_folder
@@ -49,7 +50,7 @@ def test_git_ignores_drift_reports_except_in_a_folder_of_the_user(
     monkeypatch.setattr(callback, "get_option", options.get)
     callback._inventory = str(tmp_path / "prod")
     with pytest.raises(SystemExit):
-        callback.v2_playbook_on_stats(None)
+        callback.v2_playbook_on_stats(AggregateStats())
     assert (tmp_path / "prod/.reports/drift.json").exists()
     assert untracked(tmp_path) == seen
 

@@ -19,6 +19,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify_f
     failure,
 )
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output import failures, known_warnings
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import encryption
 from tests.support import ROOT
 
 PLAY = """
@@ -76,6 +77,28 @@ def test_run_ends_with_each_fatal_failure_once(tmp_path, callback):
         assert json.loads(done.stdout)["stats"]["a"]["failures"] == 1
     else:
         assert done.stdout.count("No route to host") == 2
+
+
+@pytest.mark.parametrize("callback", ["oracle1.minio.brief", "default"])
+def test_failed_drift_check_ends_with_its_cause_after_the_report(tmp_path, monkeypatch, callback):
+    for name in ("ORACLE1_MINIO_DRIFT_DIR", "ORACLE1_MINIO_DRIFT_METRICS_DIR"):
+        monkeypatch.setenv(name, str(tmp_path))
+    done = run(tmp_path, callback, "playbooks/drift.yml", "--check")
+    before, _path, ending = done.stdout.partition(str(tmp_path / "drift.json"))
+    assert done.returncode == 1 and "Run this playbook with --check --diff" in ending
+    assert ending.splitlines()[-1].startswith("Next: ") and "Next: " not in before + done.stderr
+    assert "| error |" not in before and "| error |" in (tmp_path / "drift.md").read_text()
+
+
+def test_drift_ends_with_the_command_that_undoes_it(tmp_path, monkeypatch):
+    for name in ("ORACLE1_MINIO_DRIFT_DIR", "ORACLE1_MINIO_DRIFT_METRICS_DIR"):
+        monkeypatch.setenv(name, str(tmp_path))
+    task = {"copy": {"content": "x", "dest": str(tmp_path / "missing")}}
+    play = {"hosts": "a", "gather_facts": False, "tasks": [task]}
+    (tmp_path / "drift.yml").write_text(json.dumps([play]))
+    done = run(tmp_path, "oracle1.minio.brief", tmp_path / "drift.yml", "--check", "--diff")
+    last = done.stdout.splitlines()[-1]
+    assert done.returncode == 2 and "undo them: run ansible-playbook oracle1.minio.site -i" in last
 
 
 @pytest.mark.parametrize(
@@ -270,3 +293,9 @@ def test_warning_is_new_once_and_not_again_for_another_measured_value(tmp_path):
     known_warnings.remember(folder, first)
     later = ["minio1 has 1.7 GiB of memory", "minio2 has 1.5 GiB of memory"]
     assert known_warnings.new(folder, later) == later[1:]
+
+
+def test_warning_about_enabling_encryption_stays_new_after_preflight_has_shown_it(tmp_path):
+    _problems, warnings = encryption.compare({}, {"service": "a static key"}, False)
+    known_warnings.remember(tmp_path, warnings)
+    assert "rotate the secrets" in known_warnings.new(tmp_path, warnings)[0]
