@@ -16,6 +16,7 @@ description:
     node_exporter.
   - Both files are written to O(directory). A copy goes to C(.reports) in the inventory directory,
     where a run for another cluster does not overwrite it.
+  - Ends with the cause of an error, and with the next command.
   - The exit code is 0 without drift, 2 with drift, and 1 if an error left the comparison
     incomplete.
   - Manifest objects are compared field by field, without credentials. For files, the report shows
