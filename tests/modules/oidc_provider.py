@@ -8,7 +8,8 @@ from stdin, prints "ready", and exits when stdin closes.
 """
 
 # /// script
-# requires-python = ">=3.11"
+# # Canaille needs zxcvbn-rs-py, which does not build for Python 3.15.
+# requires-python = ">=3.11,<3.15"
 # dependencies = ["canaille[front,oidc,server]==0.3.6"]
 #
 # [tool.uv]

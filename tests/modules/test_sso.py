@@ -293,7 +293,6 @@ def provider(entrance) -> Iterator[Provider]:
         ],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
-        stderr=subprocess.DEVNULL,
         text=True,
     )
     told = {
