@@ -110,13 +110,17 @@ def test_audit_entries_arrive_from_a_server_that_cannot_write_the_queue(run, ser
 
 
 class Kafka(socketserver.StreamRequestHandler):
-    """A stand-in for a broker. It answers each request with metadata (version 1) that lists itself."""
+    """A stand-in for a broker. It has the topic `audit`, because a failed delivery would count as offline."""
 
     def handle(self):
         while size := self.rfile.read(4):
-            correlation = self.rfile.read(int.from_bytes(size, "big"))[4:8]
-            port = self.server.server_address[1]
-            body = correlation + struct.pack(">iih9sihii", 1, 1, 9, b"127.0.0.1", port, -1, 1, 0)
+            request, port = self.rfile.read(int.from_bytes(size)), self.server.server_address[1]
+            if request[:2] == b"\0\0":  # Produce, version 2.
+                answer = struct.pack(">ih5siihqqi", 1, 5, b"audit", 1, 0, 0, 0, -1, 0)
+            else:  # Metadata, version 1: one broker, which leads the only partition.
+                answer = struct.pack(">iih9sihi", 1, 1, 9, b"127.0.0.1", port, -1, 1)
+                answer += struct.pack(">ihh5s?ih6i", 1, 0, 5, b"audit", False, 1, 0, 0, *[1] * 5)
+            body = request[4:8] + answer
             self.wfile.write(struct.pack(">i", len(body)) + body)
 
 

@@ -85,7 +85,15 @@ def test_lifecycle_rule_that_removes_a_lone_marker_revives_no_key(backup, monkey
     arrive(backup)
 
     def expire() -> None:
-        backup.configure(lifecycle=[{"id": "markers", "expire_delete_marker": True}])
+        # This runs in a thread, where no module can start.
+        rule = {
+            "Filter": {},
+            "Status": "Enabled",
+            "Expiration": {"ExpiredObjectDeleteMarker": True},
+        }
+        backup.cluster.s3().put_bucket_lifecycle_configuration(
+            Bucket=NAME, LifecycleConfiguration={"Rules": [rule]}
+        )
         until("the expiry", lambda: not version_ids(backup.cluster, BUCKET))
 
     after_the_plan(monkeypatch, expire)
