@@ -173,9 +173,10 @@ class Existing:
     def everything(self, root: tuple[str, str]) -> dict[str, Any]:
         """Return the cluster's exported manifest and all its object versions.
 
-        Omits the old root account, which adoption turns into a user.
+        Omits the old root account, which adoption turns into a user, and the encryption key that it adds.
         """
         manifest = self.module("manifest_info", root)["manifest"]
+        assert manifest.pop("kms_keys") == ([] if root == self.root else [{"name": "minio"}])
         manifest["users"] = [user for user in manifest["users"] if user["name"] != self.root[0]]
         manifest["buckets"] = [
             bucket
