@@ -562,11 +562,14 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket.rebuilt import (
+    expiry_held_back,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket.resource import BUCKET
 
 
 def main() -> None:
-    run(BUCKET)
+    run(BUCKET, around=expiry_held_back)
 
 
 if __name__ == "__main__":

@@ -18,8 +18,7 @@ options:
   action:
     description:
       - The step to run. V(locate) only checks that a rebuild has a source.
-      - Each step fails if a replica has another source. V(claim) checks and records that, and
-        fails if the manifest would expire objects between a rebuild and its failback.
+      - Each step fails if a replica has another source. V(claim) only checks and records that.
     type: str
     choices: [failover, locate, rebuild, failback, compare, repair, retrieve, claim]
     required: true

@@ -129,10 +129,6 @@ def test_lost_site_comes_back_with_versions_accounts_tiers_and_encryption(
     replace(drill.berlin)
     assert drill.done("rebuild")["versions"] >= 6
     assert b"<Expiration>" not in must(berlin.get(1, "/data", lifecycle="")).body
-    for check in (True, False):
-        assert re.search(
-            "rules of data would .* Run failback.yml", drill.step("claim", check)["msg"]
-        )
     written[must(paris.request(1, "PUT", "/data/late", body=b"late", keys=KEY)).version] = "late"
     drill.done("failback")
 
@@ -142,7 +138,6 @@ def test_lost_site_comes_back_with_versions_accounts_tiers_and_encryption(
             403 if kind == "bucket" else 200
         )
     assert drill.done("failback")["changes"] == []
-    drill.done("claim")
     module(berlin, "apply", manifest=drill.manifest)
     after = must(berlin.request(1, "PUT", "/data/after", body=b"x", keys=KEY)).version
     assert eventually(lambda: after in version_ids(paris, "/data") and tiered(berlin))
@@ -174,16 +169,33 @@ def test_failback_without_a_rebuild_leaves_the_applications_on_the_standby(
 
 
 @pytest.mark.nightly
-def test_printed_command_releases_the_manifest_if_no_failback_is_possible(drill: Drill) -> None:
+def test_only_the_expiry_waits_for_the_failback_or_for_the_printed_command(drill: Drill) -> None:
     drill.link("bucket")
     must(drill.berlin.put(1, "/data/before", b"x"))
     until("its copy", lambda: version_ids(drill.paris, "/data"))
     drill.done("failover")
     drill.done("rebuild")
-    drill.paris.kill(1)
-    name = re.search(r"mc admin policy rm ALIAS ([\w-]+)", drill.step("claim")["msg"])[1]
-    must(drill.berlin.delete(1, "/minio/admin/v3/remove-canned-policy", name=name))
-    drill.done("claim")
+    berlin, bucket, new = drill.berlin, drill.manifest["buckets"][0], (APP[0], "after-the-leak")
+    drill.manifest["users"][0]["secret_key"] = new[1]
+    bucket["tags"] = {"by": "apply"}
+    given = {
+        "apply": {"manifest": drill.manifest},
+        "bucket": {"name": "data", "lifecycle": bucket["lifecycle"], "tags": {"by": "bucket"}},
+    }
+    for name, params in given.items():
+        for check in (True, False):
+            said = execute(name, {**account(berlin), **params}, check)["msg"]
+            assert re.search("bucket data: the rebuild .* Run failback.yml", said)
+        assert f">{name}<".encode() in must(berlin.get(1, "/data", tagging="")).body
+        rules = must(berlin.get(1, "/data", lifecycle="")).body
+        assert b"<Transition>" in rules and b"<Expiration>" not in rules
+    reads = [berlin.request(1, "GET", "/data/before", keys=login).status for login in (APP, new)]
+    assert reads == [403, 200]
+
+    record = re.search(r"mc admin policy rm ALIAS ([\w-]+)", said)[1]
+    must(berlin.delete(1, "/minio/admin/v3/remove-canned-policy", name=record))
+    module(berlin, "apply", manifest=drill.manifest)
+    assert b"<Expiration>" in must(berlin.get(1, "/data", lifecycle="")).body
 
 
 @pytest.mark.nightly

@@ -136,7 +136,8 @@ def run(
     """Run the Ansible module for a resource type, such as bucket: read, plan, write, verify.
 
     leftovers: returns the removals of other objects that the planned change makes useless.
-    around: surrounds the write, also in check mode, and may add notes or an error to the outcome.
+    around: surrounds the write, also in check mode. It may narrow the plan, and add notes or an
+    error to the outcome.
     """
     read = partial(understood, resource, renamed=True)
     module = start(resource.spec(renamed=True), read=read)
@@ -166,6 +167,7 @@ def run(
             raise obstacle
         first = Outcome(wanted, planned, observed=observed)
         with around(client, [first], module.check_mode) if around else nullcontext():
+            wanted, planned = first.wanted, first.plan
             if planned.changed and not module.check_mode:
                 observed, planned = write(client, wanted, observed, planned)
                 if planned.changed:

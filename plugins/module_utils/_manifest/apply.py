@@ -28,6 +28,7 @@ from .._engine.source import Source
 from .._engine.validation import checked
 from .._engine.write import blocked_removal, missing_reference, observe, settle, verify, write
 from .._resources import generated
+from .._resources.bucket.rebuilt import expiry_held_back
 from .._resources.bucket.resource import BUCKET
 from .._resources.iam import IDENTITIES
 from .._resources.policy import POLICY
@@ -119,6 +120,7 @@ def reconcile(
             if outcome.wanted.present
         }
         each(partial(_check_references, source, promised), outcomes)
+        around.enter_context(expiry_held_back(client, outcomes))
         around.enter_context(rotating(client, outcomes, check_mode, keep, threads.map))
         if check_mode:
             _check_removals(source, outcomes)

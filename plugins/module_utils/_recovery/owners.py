@@ -66,7 +66,12 @@ def check(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list
         )
     if client.connection.drill and action == "claim":
         return []  # It gets no rules.
-    return Claim(client, params).run(manifest)
+    try:
+        return Claim(client, params).run(manifest)
+    except Unreachable:
+        if action != "claim" or not client.is_read_only:
+            raise
+    return []  # The cluster is not installed yet.
 
 
 class Claim:

@@ -10,12 +10,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Problem, Unreachable
+from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
 from .._engine.documents import from_json
 from .._engine.progress import Lines
 from .._manifest.manifest import read
-from . import backups, drill, owners, readiness, repair, retrieve, unfinished
+from .._resources.bucket import rebuilt
+from . import backups, drill, owners, readiness, repair, retrieve
 from . import sites as shared
 from .audit import audit
 from .peer import Peer, other_site
@@ -139,7 +140,7 @@ def _rebuild(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     standby.join()
     # The lost site of the other inventory has no manifest here, and gets no failback.
     if manifest["buckets"] and standby.buckets:
-        unfinished.begin_rebuild(sites.primary, standby.buckets.values())
+        rebuilt.begin(sites.primary, standby.buckets.values())
     sites.apply(
         sites.primary, desired({key: manifest[key] for key in manifest if key not in SETTINGS})
     )
@@ -154,7 +155,7 @@ def _failback(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
     if sites.primary.is_read_only:
         return {"report": ["A failback can start. Check mode compares no older versions"]}
     versions = standby.fail_back()
-    unfinished.end_rebuild(sites.primary)
+    rebuilt.end(sites.primary)
     return {"versions": versions, "report": ["Point the applications back to this site"]}
 
 
@@ -225,18 +226,6 @@ def _recover(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     }
 
 
-def _claim(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list[str]:
-    """Check that the manifest may be applied. Return the changes on the other sites."""
-    try:
-        recorded = owners.check(client, manifest, params)
-        unfinished.refuse_early_expiry(client, manifest)
-    except Unreachable:
-        if not client.is_read_only:
-            raise
-        return []  # The cluster is not installed yet.
-    return recorded
-
-
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     """Run the whole step. In check mode, it ends before its first change."""
     manifest, problems = read(from_json(params["manifest"], limited=False))
@@ -245,8 +234,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     desired(manifest)
     if params["action"] == "compare":
         client = backups.reader(client, params)
-    check = _claim if params["action"] == "claim" else owners.check
-    recorded = check(client, manifest, params)
+    recorded = owners.check(client, manifest, params)
     step = BACKUP_STEPS.get(params["action"], _recover)
     if client.connection.drill and params["action"] == "compare":
         step = drill.compare

@@ -10,6 +10,7 @@ The format is stored, and described in docs/contributing/decisions.md.
 from __future__ import annotations
 
 import contextlib
+import hashlib
 from collections.abc import Iterable, Iterator
 
 from .._api.client import Client
@@ -28,6 +29,17 @@ def _if_permitted() -> Iterator[None]:
     except Rejected as error:
         if error.code not in ("AccessDenied", "XMinioAdminNoSuchPolicy"):
             raise
+
+
+def own_name(source: Source, kind: str, scope: str = "") -> str:
+    """Name a record that holds for this cluster only. Return "" if the account may not.
+
+    Linked sites share their policies, and a drill gets those of a backup.
+    """
+    with _if_permitted():
+        cluster = source.admin("GET", "info", attempt="identify the cluster").json()["deploymentID"]
+        return f"{kind}-" + hashlib.sha256(f"{cluster} {scope}".encode()).hexdigest()[:16]
+    return ""
 
 
 def read(source: Source, beginning: str) -> dict[str, set[str]]:

@@ -11,17 +11,16 @@ import json
 from collections.abc import Iterator
 
 from .._api.client import Client
-from .._api.errors import Rejected
 from .._engine.source import Source
 from . import records
 
-_KIND = "tier-"
+_KIND = "tier"
 _ITERATIONS = 200_000
 
 
 def is_recorded(source: Source, tier: str, secret: str) -> bool:
     """Whether this is the secret that the calling account last gave the tier."""
-    name = _name(source, tier)
+    name = records.own_name(source, _KIND, tier)
     known = records.read(source, name).get(name) if name else None
     return bool(known) and known == {_fingerprint(source.like(), name, secret)}
 
@@ -29,23 +28,12 @@ def is_recorded(source: Source, tier: str, secret: str) -> bool:
 @contextlib.contextmanager
 def recording(client: Client, tier: str, secret: str | None) -> Iterator[None]:
     """Surround a change of a tier, so that no interruption leaves the record of another secret."""
-    name = _name(client, tier)
+    name = records.own_name(client, _KIND, tier)
     if name:
         records.remove(client, name)
     yield
     if name and secret:
         records.write(client, name, [_fingerprint(client, name, secret)])
-
-
-def _name(source: Source, tier: str) -> str:
-    """Name a tier's record, or return "". Linked sites share their policies, but not tiers."""
-    try:
-        cluster = source.admin("GET", "info", attempt="identify the cluster").json()["deploymentID"]
-    except Rejected as error:
-        if error.code != "AccessDenied":
-            raise
-        return ""
-    return _KIND + hashlib.sha256(f"{cluster} {tier}".encode()).hexdigest()[:16]
 
 
 def _fingerprint(client: Client, name: str, secret: str) -> str:

@@ -1,5 +1,5 @@
 ---
-- name: claim | Check that no other cluster replicates into the same backup, and that no failback is due
+- name: claim | Check that no other cluster replicates into the same backup
   oracle1.minio.standby:
     action: claim
     cluster: "{{ minio_cluster_name }}"
