@@ -14,6 +14,7 @@ import pytest
 from tests.support.builds import patched, unpatched
 from tests.support.collection.modules import runner
 from tests.support.server import Server, running
+from tests.support.waiting import until
 
 KEYS = 250
 
@@ -132,9 +133,9 @@ def test_running_decommission_can_be_cancelled(many):
 
 
 def free(server, pool):
-    """Return the free bytes of a pool's first drive. The server reports them with a delay."""
+    """Return the free bytes of each drive of a pool. The server reports them with a delay."""
     drives = server.mc("admin", "info", "s3")["info"]["servers"][0]["drives"]
-    return next(drive["availspace"] for drive in drives if drive["path"].endswith(f"{pool}1"))
+    return [drive["availspace"] for drive in drives if drive["path"][-2] == pool]
 
 
 @pytest.fixture
@@ -161,8 +162,8 @@ def uneven(request, tmp_path, monkeypatch):
             # Fill the drive through /proc/PID/root, because its tmpfs is mounted only in the server's mount namespace.
             ballast = Path(f"/proc/{server.process.pid}/root{server.directory}/d{number}/ballast")
             ballast.write_bytes(bytes(10 * 2**20))
-        while abs(free(server, "d") - free(server, "e")) < 2**20:
-            time.sleep(0.2)
+        # The objects alone can make a difference of 1 MiB.
+        until("the ballast", lambda: min(free(server, "e")) - max(free(server, "d")) > 5 * 2**20)
         yield server
 
 

@@ -100,6 +100,8 @@ def test_verify_finds_no_damage_in_a_healthy_cluster(
 ) -> None:
     with Nodes(tmp_path, executable=server()) as nodes:
         nodes.file(1, "lost+found").mkdir()
+        # An unpatched node can serve S3 before it has loaded the accounts.
+        until("the accounts", lambda: nodes.get(1, "/minio/admin/v3/list-users").status == 200)
         nodes.await_repairs()
         checks = verify(nodes)
     assert checks["settings"]["detail"] == ("none is lost" if server is patched else "not reported")
