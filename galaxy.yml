@@ -1,6 +1,6 @@
 namespace: oracle1
 name: minio
-version: 1.5.0
+version: 2.0.0
 readme: README.md
 authors:
   - The oracle1.minio maintainers

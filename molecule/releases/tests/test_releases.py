@@ -29,8 +29,11 @@ from tests.support.scenario.health import wait_until
 from tests.support.scenario.hosts import INVENTORIES, LAB, STATE, ssh
 from tests.support.scenario.playbooks import Run, play
 
+VERSION = yaml.safe_load((ROOT / "galaxy.yml").read_bytes())["version"]
 # The releases to update from, newest first.
-RELEASES = list(reversed(COMMITS))
+RELEASES = [version for version in reversed(COMMITS) if version != VERSION]
+# Their clusters have no encryption at rest.
+UNENCRYPTED = [version for version in RELEASES if version.startswith(("0.", "1."))]
 # For each old collection release, the variables of its sample inventory that have another name today.
 RENAMED = {"0.1.0": {"minio_server_cluster_name": "minio_cluster_name"}}
 # For each old collection release, the variables that must be added to its inventory before the upgrade. preflight.yml asks for
@@ -41,7 +44,7 @@ ASKED: dict[str, list[dict[str, object]]] = {
         {"minio_grafana_port": 3000, "minio_firewall": "record"},
     ],
 }
-# Every old cluster must choose. This value keeps the update rolling; a later test switches.
+# Each of UNENCRYPTED must choose. This value keeps the update rolling; a later test switches.
 CHOICE: dict[str, object] = {"minio_server_encryption": "none"}
 SECRETS = {
     "minio_master_secret": "a-master-secret-that-only-protects-hosts-of-tests-3Lp8wZ4k",
@@ -100,7 +103,7 @@ class Cluster:
         for old, new in RENAMED.get(self.version, {}).items():
             main.write_text(main.read_text().replace(f"\n{old}:", f"\n{new}:"))
         answers: dict[str, object] = {}
-        for asked in [*ASKED.get(self.version, []), CHOICE]:
+        for asked in [*ASKED.get(self.version, []), *[CHOICE] * (self.version in UNENCRYPTED)]:
             told = self.play("preflight")
             assert told.status != 0 and all(name in told.text for name in asked), told.text[-4000:]
             answers |= asked
@@ -272,14 +275,18 @@ def test_second_run_after_the_collection_upgrade_changes_nothing(cluster):
     assert cluster.green("site").changed() == []
 
 
-def test_updated_cluster_encrypts_its_accounts_once_it_chooses_to(cluster):
+def test_updated_cluster_encrypts_its_accounts(cluster):
+    """A cluster without encryption at rest does so once it chooses to."""
+
     def plain() -> bool:
         accounts = "/mnt/minio/drive1/.minio.sys/config/iam"
         return any(
             ssh(node, "grep", "-rq", "secretKey", accounts).returncode == 0 for node in NODES
         )
 
-    assert plain()
+    assert plain() == (cluster.version in UNENCRYPTED)
+    if cluster.version not in UNENCRYPTED:
+        return
     answers = cluster.inventory / "group_vars" / "all" / "update.yml"
     answers.write_text(answers.read_text().replace("encryption: none", "encryption: buckets"))
     cluster.green("site")
