@@ -22,6 +22,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import r
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.initial_sync import (
     InitialSync,
 )
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket import rebuilt
 from tests.support import ROOT
 from tests.support.builds import unpatched
 from tests.support.collection.modules import runner
@@ -249,6 +250,20 @@ def test_restore_into_an_empty_cluster_recreates_the_original(
             assert run("restore", {**desired, "overwrite": True})["failed"]
         assert run("restore", {**desired, "overwrite": True})["restore"]["problems"] == []
         assert exported(empty) == exported(original)
+
+
+def test_restore_brings_no_expiry_between_a_rebuild_and_its_failback(settings, recipient, tmp_path):
+    assert save(settings).returncode == 0
+    desired = {**opening(recipient, archive=str(archive(settings))), "overwrite": True}
+    with running(tmp_path / "rebuilt") as site:
+        run, client = runner(site), Client(Connection([site.url], ACCESS_KEY, SECRET_KEY))
+        site.boto3().create_bucket(Bucket="kept")
+        rebuilt.begin(client, ["kept"])
+        before = exported(site)
+        assert "bucket kept of the backup: the rebuild" in run("restore", desired)["msg"]
+        assert exported(site) == before
+        rebuilt.end(client)
+        assert run("restore", desired)["restore"]["problems"] == []
 
 
 @pytest.mark.nightly

@@ -26,7 +26,7 @@ from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
 from .._manifest.drill import sends
 from .._manifest.snapshot import unpack
-from .._resources.bucket import cors
+from .._resources.bucket import cors, rebuilt
 from .._resources.bucket.facets import FACETS
 from .._resources.bucket.rules import elements
 from . import iam_import
@@ -271,6 +271,8 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
             attempt="restore the backup",
         )
     identities, buckets = archive.identities, archive.buckets
+    if there:
+        rebuilt.refuse_import(client, buckets)
     replicating = sorted(
         name
         for name, files in buckets.items()

@@ -30,8 +30,9 @@ def test_rule_is_written_if_the_load_balancer_closes_the_admin_api(serve):
     assert "list-canned-policies" in seen[-1]
 
 
-def test_rule_is_not_written_if_the_server_fails_to_read_the_record(serve):
-    url, _seen = serve(lambda _line: (500, b'{"Code": "InternalError"}'))
+@pytest.mark.parametrize("status", [429, 500])
+def test_rule_is_not_written_if_the_server_fails_to_read_the_record(serve, status):
+    url, _seen = serve(lambda _line: (status, b""))
     with pytest.raises(Rejected):
         written(url, expire_days=7)
 

@@ -6,14 +6,16 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 from ..._api.client import Client
 from ..._api.errors import NotPossible, Rejected
 from ..._engine.model import Outcome
 from ..._engine.plan import plan
 from .. import records
+from . import lifecycle
 from .resource import BUCKET
 
 _KIND = "rebuild"
@@ -45,22 +47,35 @@ def expiry_held_back(
         one.plan = plan(one.wanted, one.observed)
     yield
     for one in early:
-        one.error = one.error or NotPossible(
-            "the rebuild of this site has had no failback, and the lifecycle rules would expire "
-            "objects before the last comparison. Only they were left out. Run failback.yml. If the "
-            f"other site is lost for good, run `mc admin policy rm ALIAS {records.PREFIX}{name}`",
-            subject=one.wanted.subject,
-        )
+        one.error = one.error or _refusal(name, one.wanted.subject, "Only they were left out")
+
+
+def refuse_import(client: Client, buckets: Mapping[str, Mapping[str, bytes]]) -> None:
+    """Fail if an export of bucket metadata has an expiry for a copied bucket."""
+    name, copied = _record(client)
+    for bucket in sorted(copied.intersection(buckets)):
+        if any(map(_expires, lifecycle.decode(buckets[bucket].get("lifecycle.xml")))):
+            raise _refusal(name, f"bucket {bucket} of the backup", "Nothing was restored")
+
+
+def _refusal(record: str, subject: str, result: str) -> NotPossible:
+    return NotPossible(
+        "the rebuild of this site has had no failback, and the lifecycle rules would expire "
+        f"objects before the last comparison. {result}. Run failback.yml. If the other site is "
+        f"lost for good, run `mc admin policy rm ALIAS {records.PREFIX}{record}`",
+        subject=subject,
+    )
+
+
+def _expires(rule: Mapping[str, Any]) -> bool:
+    return rule["enabled"] and any("expire" in option for option in rule)
 
 
 def _adds_expiry(one: Outcome) -> bool:
     if one.wanted.resource is not BUCKET or one.error or one.observed is None:
         return False
     there = one.plan.before.get("lifecycle") or []
-    return any(
-        rule["enabled"] and rule not in there and any("expire" in option for option in rule)
-        for rule in one.plan.after.get("lifecycle") or []
-    )
+    return any(_expires(new) for new in one.plan.after.get("lifecycle") or [] if new not in there)
 
 
 def _record(client: Client) -> tuple[str, set[str]]:
@@ -69,7 +84,7 @@ def _record(client: Client) -> tuple[str, set[str]]:
         found = records.read(client, _KIND)
     except Rejected as error:
         # Lifecycle rules need only the S3 API, and a load balancer may close the admin API.
-        if error.status >= 500:
+        if error.status != 403:
             raise
         found = {}
     name = records.own_name(client, _KIND) if found else ""
