@@ -10,8 +10,9 @@ import itertools
 import re
 import threading
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Generator, Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import closing
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, Callable, NamedTuple
@@ -68,7 +69,7 @@ class Bucket:
     client: Client
     name: str
 
-    def histories(self, prefix: str = "", status: bool = False) -> Iterator[list[Version]]:
+    def histories(self, prefix: str = "", status: bool = False) -> Generator[list[Version]]:
         """Yield the versions of each key, newest first. Keys are in ascending order.
 
         status: also read each version's replication status and labels.
@@ -229,17 +230,19 @@ def side_by_side(
 ) -> Iterator[tuple[list[Version], list[Version]]]:
     """Yield both histories of each key that either bucket has."""
     source, target = one.histories(prefix, status), other.histories(prefix, status)
-    with ThreadPoolExecutor(1) as pool:  # Both servers begin at once.
-        first = pool.submit(lambda: next(target, []))
-        left, right = next(source, []), first.result()
-    while left or right:
-        ours = left if left and (not right or left[0].key <= right[0].key) else []
-        theirs = right if right and (not left or right[0].key <= left[0].key) else []
-        if ours:
-            left = next(source, [])
-        if theirs:
-            right = next(target, [])
-        yield ours, theirs
+    # If one listing fails, the other is still reading ahead.
+    with closing(source), closing(target):
+        with ThreadPoolExecutor(1) as pool:  # Both servers begin at once.
+            first = pool.submit(lambda: next(target, []))
+            left, right = next(source, []), first.result()
+        while left or right:
+            ours = left if left and (not right or left[0].key <= right[0].key) else []
+            theirs = right if right and (not left or right[0].key <= left[0].key) else []
+            if ours:
+                left = next(source, [])
+            if theirs:
+                right = next(target, [])
+            yield ours, theirs
 
 
 def served(history: list[Version]) -> str:
