@@ -27,8 +27,3 @@
   commit: f5213566
   build: RELEASE.2026-02-12T20-18-48Z.oracle1.7263f087
   content: dc3d9a9f5a790631a241841500ccc7c233145cdd04215b0de84ab52cdaed09e6
-2.0.0:
-  commit: 7c5ebacb
-  build: RELEASE.2026-02-12T20-18-48Z.oracle1.e33378b0
-  sha256: aa2f25ae3d2a7533b31e4aa55fbe672efe29c3144dd8b48b7f636a96a804d0b6
-  content: 614619acc8dc32a3ce961aeac44911b37d086843cdb8b47ef3b5cf28ba45df60
