@@ -14,5 +14,5 @@ bugfixes:
   - A restore sent an event for every version, also of deleted keys. It now announces what a key serves, once.
   - >-
     Between ``rebuild.yml`` and ``failback.yml``, ``site.yml`` and ``configure.yml`` added the lifecycle rules that expire objects before the last
-    comparison. They now apply the rest of the manifest, and then fail with the next command.
+    comparison. They now apply the rest of the manifest, and then fail with the next command. ``restore.yml`` refuses a backup with such rules until then.
   - The job of a restore whose node had died ran again hours later. A job now ends with its run.
