@@ -1436,3 +1436,559 @@ releases:
       - way-out.yml
       - write-rules.yml
     release_date: '2027-01-04'
+  2.0.0:
+    changes:
+      breaking_changes:
+        - "**Step 1: Update the controller.** It needs Python 3.15 and ansible-core\
+          \ 2.22. The hosts still need only Python 3.9. In your checkout, run::\n\n\
+          \    git pull --no-rebase --no-edit --autostash origin main\n    python3.15\
+          \ -m venv --clear .venv\n    echo 'export ANSIBLE_VAULT_PASSWORD_FILE=~/.minio-vault'\
+          \ >> .venv/bin/activate\n    . .venv/bin/activate && pip install ansible\
+          \ -r requirements.txt\n\n- ``--clear`` deletes ``.venv``. If your vault's\
+          \ password is not in ``~/.minio-vault``, change that line.\n- The build\
+          \ of MinIO downloads Go 1.27.5. With ``GOTOOLCHAIN=local``, install Go 1.27\
+          \ first.\n- **AWX:** ``awx.awx`` no longer comes with this collection. Run\
+          \ ``ansible-galaxy collection install awx.awx``, then\n  `build a new image\
+          \ and run awx.yml <docs/update.md#after-the-update>`__, which also updates\
+          \ the surveys.\n"
+        - "**Step 2: Correct the inventory.** Run ``playbooks/preflight.yml``, which\
+          \ changes nothing, until it passes.\n\n- **A cluster without encryption\
+          \ at rest** must set ``minio_server_encryption``, because each of its drives\
+          \ holds all secret keys.\n  ``none`` changes nothing. ``buckets``, the default\
+          \ for new clusters, encrypts accounts and settings, but no object. It restarts\
+          \ all nodes\n  together once, cannot be undone, and calls for a `rotation\
+          \ of the secrets <docs/encryption.md#switch-it-on-in-an-existing-cluster>`__.\n\
+          \  With ``buckets``, put the key into the vault before you ever change the\
+          \ master secret.\n- **An unknown variable** stops every playbook, which\
+          \ names the nearest known one. Up to 1.5.0, ``rewind.yml -e minio_rewind_kye=report.pdf``\n\
+          \  rewound the whole bucket. A misspelt variable had no effect, so check\
+          \ what it does once it is right. \"Removed Features\" lists\n  the names\
+          \ of version 0.1.0, and ``minio_topology_set_aside``.\n- **Rename a variable\
+          \ of your own** if it begins with `one of our prefixes <docs/reference/checks.md#names-of-variables>`__,\
+          \ such as\n  ``minio_server_``, or nearly matches one of ours. Also rename\
+          \ it if it begins with ``minio_`` and comes from ``-e``, an AWX survey or\n\
+          \  ``minio_awx_secrets``.\n- ``minio_release_corrections`` rejects ``1.1.0``\
+          \ to ``1.4.0``, paths into those sets, and the names of single patches.\
+          \ Write ``all`` or\n  ``1.5.0``. Your own patch files still apply, but their\
+          \ header ``needs`` selects nothing, so list ``all`` beside them.\n- **A\
+          \ master secret** that begins or ends with an invisible character gets a\
+          \ warning. Leave it as it is. Preflight refuses it for a new cluster,\n\
+          \  so set ``minio_preflight_keep_master_secret: true`` to rebuild yours\
+          \ on blank hosts.\n"
+        - "**Step 3: Correct the manifest.** Run ``playbooks/configure.yml --check\
+          \ --diff`` until it shows only changes that you want. The same rules hold\n\
+          for the modules, so run your own playbooks with ``--check --diff``, too.\n\
+          \n- **Input that was misread is rejected**, and the error names the place.\
+          \ Check what it has deleted or granted so far: ``prefix: #recycle/``\n \
+          \ expired the whole bucket, an empty CORS file allowed all origins, and\
+          \ a missing comma in JSON cancelled a Deny.\n  `The rules for input <docs/reference/input.md>`__\
+          \ have all cases.\n\n  - A null, an empty filter, an empty ``user`` or ``secret_key``,\
+          \ or an empty string for a list: leave the option out, use ``default(omit)``,\
+          \ or\n    write ``[]`` or ``{}``. Write ``{}`` into an empty manifest file.\n\
+          \  - The settings ``cors_allow_origin``, ``enable``, ``root_access`` and\
+          \ ``stale_uploads_expiry`` take null in place of an empty string.\n    ``secrets``\
+          \ takes an empty string in place of null.\n  - A count with a point or a\
+          \ leading zero, or a size such as ``1.000GiB``: write digits only, and add\
+          \ ``| int`` to a Jinja division.\n    An unquoted ``0042`` in a tag, prefix\
+          \ or setting now stays ``0042``; it was 34.\n  - Several prefixes in one\
+          \ string, or a name that is empty or ends with a comma: write a list.\n\
+          \  - JSON that is not strict, an empty ``Condition`` or ``Resource``, or\
+          \ two ARNs in one string: correct the named line.\n\n- **A list that is\
+          \ given is the whole list:** ``policies``, ``members``, ``tags``, ``lifecycle``,\
+          \ ``notification``, ``replication`` and ``sites``.\n  Every ``*_authoritative``\
+          \ option, and ``authoritative`` of ``policy_attachment``, defaults to ``true``.\
+          \ For each ``Would remove from``, add the\n  entry to the list, or `share\
+          \ the list <docs/configuration.md#remove-an-entry-from-a-list>`__ with ``*_authoritative:\
+          \ false``. Set that also\n  in each task that adds or removes a single entry.\n\
+          - **An account's** ``policies``, ``buckets`` and entry in ``policy_attachments``\
+          \ make one list. So an account with only ``buckets`` loses its\n  other\
+          \ policies, and one with only ``policies`` loses the grants of an earlier\
+          \ ``buckets``.\n- **A secret that differs is replaced.** ``update_secret``\
+          \ defaults to ``when_different`` for users, service accounts, ``config``,\
+          \ ``ldap``,\n  ``openid``, tiers and replication targets. For each ``Would\
+          \ rotate`` that you do not want, correct the vault, or set\n  ``update_secret:\
+          \ on_create``. Delete ``update_secret: always``. Each tier's secret is sent\
+          \ once, so its remote storage must be reachable.\n- **A user with a new\
+          \ secret key** loses its temporary credentials, and the access keys that\
+          \ the manifest does not list. List those that must\n  stay under ``service_accounts``,\
+          \ or in the user's ``keep_access_keys``.\n- **A derived secret key** that\
+          \ was replaced, or whose account was removed, is not set again. The error\
+          \ has the line for\n  ``minio_secret_generations``. A name in that variable\
+          \ that is no credential stops the run. For a removed account, list it with\n\
+          \  ``state: absent`` for one run, and then delete both. If only your own\
+          \ playbook uses the name, move its lookup into the inventory.\n- **A prune**\
+          \ fails if it must keep an object, such as a policy that an account has.\
+          \ Add the object to the manifest, or remove what needs it.\n  A pruned user\
+          \ is removed with its access keys.\n- ``proxy`` **of a replication target**\
+          \ becomes ``false``, because the cluster served objects from the replica\
+          \ that it had deleted.\n  Set ``proxy: true`` if two sites shall read through\
+          \ each other.\n- **Existing audit and AMQP targets** keep settings that\
+          \ lose entries at a restart. Add ``queue_dir: /var/lib/minio-queue/NAME``\
+          \ to the\n  ``settings`` of an audit target, and ``delivery_mode: 2`` and\
+          \ ``publisher_confirms: true`` to those of an AMQP target. In a cluster\
+          \ that\n  was taken over on its hosts, give that folder to each target whose\
+          \ ``queue_dir`` ``verify.yml`` reports.\n"
+        - "**Step 4: Prepare policies, quotas and applications for the new server.**\n\
+          \n- **A Deny in a bucket policy binds every account,** also root (ORACLE1-2026-030).\
+          \ If a statement would bind users, ``site.yml`` stops before\n  it replaces\
+          \ a server. `Decide whom it binds <docs/update.md#a-deny-in-a-bucket-policy>`__.\n\
+          - **A proxy that connects to the nodes directly** must be in ``minio_lb_trusted_proxies``.\
+          \ Otherwise it counts as the client in policies and logs\n  (SN-2026-018).\
+          \ ``aws:SecureTransport`` follows its ``X-Forwarded-Proto``.\n- **A quota**\
+          \ refuses the first write that does not fit, also a part or a replica. Compare\
+          \ ``mc du --versions`` with ``mc quota info``.\n  Raise each quota that\
+          \ is exceeded, or that a regular upload exceeds until its cleanup.\n- **New\
+          \ policies** are `rejected <docs/reference/s3_responses.md#bucket-policies>`__\
+          \ if the server would evaluate them otherwise than AWS,\n  also in a rebuild\
+          \ or for an STS session. Stored ones work as before. Instead of a ``Principal``\
+          \ other than ``*``, name users in a condition on\n  ``aws:username``. Remove\
+          \ ``ForAnyValue:`` from ``StringNot...``, which keeps its meaning. Rewrite\
+          \ ``ForAllValues:StringNot...``, and\n  ``NumericNotEquals`` or ``DateNotEquals``\
+          \ in a Deny.\n- **Policies with** ``Null`` on ``aws:Referer``, ``aws:UserAgent``,\
+          \ ``aws:username``, ``aws:userid`` or ``s3:versionid`` now match a missing\
+          \ value.\n  A Deny of ``s3:ListBucketVersions`` or ``s3:...VersionTagging``\
+          \ now holds. Check both kinds.\n- **A forced delete or a batch job** gets\
+          \ 403 if a Deny could match a key below its prefix. Use ``mc rm -r``, or\
+          \ a narrower prefix.\n  A forced delete also deletes the data in a tier,\
+          \ so it takes longer, and needs that tier.\n- **A batch job** takes only\
+          \ the objects that meet all conditions of its filter. Let running jobs end\
+          \ first. For either of two tags, start two\n  jobs. Remove unknown fields,\
+          \ negative ages and empty filters, such as ``tags: []``, which expired every\
+          \ object.\n- **An upload of** ``/a`` gets 400 if it would replace an object\
+          \ that was written as ``a`` (DATA-121). Remove the leading slash if anything\
+          \ else\n  writes those keys, also ``mc mirror`` or the console.\n- **Scripts\
+          \ that page through versions and delete** must send ``NextKeyMarker`` and\
+          \ ``NextVersionIdMarker``, as the SDKs' paginators do.\n  Markers that are\
+          \ made from the last entry can get 400.\n- **Scripts with** ``mc rm --versions\
+          \ --non-current`` can bring deleted objects back. Use `the batch job <docs/emergencies.md#the-cluster-is-full>`__.\n\
+          - **Rules that the server ignored** are rejected: EventBridge, ``ReplicaKmsKeyID``,\
+          \ a second transition in a lifecycle rule, and\n  ``NewerNoncurrentVersions``\
+          \ in a transition. Remove them from your requests.\n- **All conditions of\
+          \ a POST policy** are enforced, also a ``content-length-range`` of 0. Remove\
+          \ those that your form does not meet.\n"
+        - "**Step 5: Update the cluster.** Run ``site.yml --check --diff``, and then\
+          \ ``site.yml``. That builds the server, and restarts one node at a time.\n\
+          If you chose ``buckets`` in step 2, all nodes restart together instead.\
+          \ Rotate the secrets afterwards.\n\n- **Every node gets the package** ``python3-cryptography``.\
+          \ Air-gapped nodes need it in the bundle or your mirror. If\n  ``ansible_python_interpreter``\
+          \ is not the distribution's Python, install ``cryptography`` for that Python.\n\
+          - **A drive that has only a** ``path`` gets `two options <docs/hosts.md#drives-at-boot>`__\
+          \ in ``/etc/fstab``, or a line if nothing would mount it\n  at boot. If\
+          \ another tool manages that file, add them there.\n- **Your own Prometheus**\
+          \ needs a new token, because the accounts ``prometheus`` and ``oracle1-backup``\
+          \ become ``oracle1-prometheus-CLUSTER`` and\n  ``oracle1-backup-CLUSTER``.\
+          \ Add ``-e minio_prometheus_export_dir=~/prometheus`` to the run, and copy\
+          \ the files there at once.\n"
+        - "**Step 6: Update the backup site, and your commands for a restore.**\n\n\
+          - **Run** ``site.yml -i inventories/backup``. If the cluster's lifecycle\
+          \ rule has ``noncurrent_expire_newer_versions: 3``, as the sample does,\n\
+          \  add that to the site's rule first. Then run ``resync.yml``, and ``compare.yml\
+          \ -e minio_recovery_read=/``. That now fails for a wrong\n  encryption key,\
+          \ for SSE-C objects on an older build, and for a GOVERNANCE lock where the\
+          \ cluster has COMPLIANCE.\n- ``retrieve.yml`` **brings back only the current\
+          \ version of each key,** and needs the default build. For a lost cluster\
+          \ or an old version, add\n  ``-e minio_retrieve_history=true``. For an earlier\
+          \ state, replace it and the ``rewind.yml`` after it by one run with\n  ``-e\
+          \ minio_retrieve_time=TIME``. Locked versions need a bucket that was created\
+          \ with ``object_lock: true``.\n- ``minio_recovery_keep`` **has other names**\
+          \ in three places:\n\n  - In ``retrieve.yml``, write ``minio_retrieve_newer=skip``\
+          \ for ``primary``, and ``minio_retrieve_newer=restore`` for ``standby``.\n\
+          \  - ``compare.yml`` only reads. To repair, run ``resync.yml -e minio_resync_damaged=PATH``.\
+          \ After an undo, run\n    ``resync.yml -e minio_resync_undone=PATH``, which\
+          \ `lists the keys first <docs/backup.md#pass-on-an-undo>`__.\n  - To take\
+          \ over a backup site, also with ``rebuild.yml`` at a new address, give ``-e\
+          \ minio_takeover_confirm=CLUSTER_NAME``. That also accepts\n    the objects\
+          \ that the lost cluster has left in its tiers. A bucket of another name\
+          \ cannot take over a backup.\n\n- **A new replication rule** needs `that\
+          \ confirmation <docs/backup.md#bring-back-the-cluster>`__ once if its target\
+          \ has no record and holds\n  other objects, or if the controller cannot\
+          \ read the target.\n- **A test cluster with** ``minio_drill`` lacks the\
+          \ mark of a drill, and is refused. On each test host, run\n  ``sudo touch\
+          \ /etc/oracle1-minio-drill``. Remove ``minio_lb_address``, run ``destroy.yml\
+          \ -e minio_server_destroy_data=true``, wipe the\n  drives, and `install\
+          \ it again <docs/backup.md#practise-on-a-test-cluster>`__. A drill gets\
+          \ only the notification, audit and log targets that\n  are named ``drill``,\
+          \ uses the folder ``oracle1-drill`` in each tier, and sends no heartbeat.\n"
+        - "**Step 7: Correct your scripts and playbooks.**\n\n- ``status.yml`` prints\
+          \ a table instead of YAML. For data, call the module ``cluster_info``.\n\
+          - **An unknown tag** in ``--tags`` or ``--skip-tags`` stops our playbooks.\
+          \ ``site.yml --tags nginx`` deployed nothing, and succeeded.\n  Use `the\
+          \ playbook's tags <docs/reference/checks.md#tags>`__.\n- **Text in** ``-e``\
+          \ **that is no** ``NAME=VALUE`` **pair** stops the run. Quote a value with\
+          \ a space:\n  ``-e \"minio_rewind_prefix='annual reports/'\"``.\n- ``rewind.yml``\
+          \ refuses an empty ``minio_rewind_key`` or ``minio_rewind_prefix``. For\
+          \ the whole bucket, leave the variable out.\n  In an AWX survey, an empty\
+          \ answer still means all keys.\n- **A role for hosts,** such as ``minio_server``,\
+          \ now `runs preflight <docs/reference/checks.md#a-role-on-its-own>`__ and\
+          \ locks the cluster.\n  Replace ``serial`` with ``--limit``.\n- **In your\
+          \ tasks,** delete the option ``region``, and use only the modules and lookups\
+          \ of `the reference <docs/reference/README.md>`__.\n  The modules no longer\
+          \ fail while a linked site is offline.\n- ``decommission.yml``, ``rebalance.yml``\
+          \ and the module ``pool`` start a move only if every node is online, and\
+          \ runs the default build or that of\n  1.5.0. ``minio_topology_stop`` stops\
+          \ a move on every build. ``minio_topology_writes_stopped`` only gives up\
+          \ the open uploads of a\n  decommissioned pool.\n- ``move_live.yml`` `uses\
+          \ TLS <docs/migrate.md#replicate-to-the-new-hosts>`__, so the old cluster\
+          \ needs an ``https`` URL, and must trust the\n  new CA. To replicate as\
+          \ before, also in a migration that is under way, add ``-e minio_move_plain_text=true``.\n"
+      bugfixes:
+        - A CA bundle or certificate that lacks the line break between two blocks
+          is rejected with that cause.
+        - A backup site kept a GOVERNANCE lock that was changed to COMPLIANCE with
+          an earlier date (DATA-172). Update that site, and run ``resync.yml``.
+        - A batch job that pulls copied the objects that did not match ``tags`` or
+          ``metadata``. A key rotation swapped ``createdAfter`` and ``createdBefore``,
+          and ignored ``kmskey``. An expiry compared ``size`` after compression and
+          encryption. Check the results of earlier jobs with these filters (DATA-122).
+        - A delete that full drives refuse leaves its version readable (DATA-157).
+        - A delete, an overwrite or an expiry frees a bucket's quota at once.
+        - A drill with a forgotten address could remove the real cluster's replication,
+          or stop and uninstall it. Its ``failover.yml`` and ``rebuild.yml`` could
+          write into the real backup.
+        - A forced delete of a bucket or prefix, ``force`` of the module ``bucket``,
+          and ``prune_force`` delete the data in remote tiers, too (DATA-171). In
+          a cluster with a tier they take longer, and fail while that tier does. Data
+          that earlier deletes left in a tier stays there.
+        - A listing of versions began a key again if the last version of a page was
+          deleted. A script that keeps the newest versions then deleted all of them.
+          A listing with ``max-keys=1`` ended early if its prefix was a key (DATA-120).
+        - A refused copy onto the same key, tag, retention or legal hold leaves the
+          object as it was (DATA-156). Full drives take tags and locks from their
+          reserve.
+        - A restore could serve a deleted key, if lifecycle rules removed its delete
+          marker meanwhile, or if a client deleted it during the run (DATA-173, DATA-174).
+          After a restore with 1.5.0 or earlier, check that deleted keys are still
+          deleted.
+        - A restore sent an event for every version, also of deleted keys. It now
+          announces what a key serves, once.
+        - A server that dies behind a TCP relay is reported as unreachable, not as
+          a failed certificate verification.
+        - A slow download no longer delays the repair or heal of its object's missing
+          shard (patch ``heal-beside-readers``).
+        - A write that a full drive cannot take gets 507, or goes to another pool.
+          Small objects on XFS, and any write in the first seconds after the drive
+          had filled, were acknowledged without parity (DATA-155).
+        - An ``expiration`` at ``12.30`` is rejected. It was read as 12:00.
+        - An error no longer repeats the whole of a huge name, rule id or key of the
+          manifest.
+        - An upload that began before its bucket was created gets 503, which SDKs
+          retry. It was stored without the bucket's versioning, default retention
+          and encryption. DeleteBucket removes the bucket's unfinished uploads (DATA-170).
+        - Between ``rebuild.yml`` and ``failback.yml``, ``site.yml`` and ``configure.yml``
+          added the lifecycle rules that expire objects before the last comparison.
+          They now apply the rest of the manifest, and then fail with the next command.
+          ``restore.yml`` refuses a backup with such rules until then.
+        - Check mode rejects every invalid bucket name, and a real run rejects it
+          before it creates other buckets.
+        - CreateBucket answers while clients keep asking for the missing bucket. Readers
+          that overlap no longer keep out a write of their key, an account or a settings
+          file (patch ``writers-get-a-turn``).
+        - Git ignores ``.reports`` in the inventory and the default folder ``drift``,
+          also in a project of your own.
+        - The alert ``MinioDriveErrors`` ends when the drive is replaced. It used
+          to fire for the new drive.
+        - The commands for a lost cluster work in their printed order.
+        - The job of a restore whose node had died ran again hours later. A job now
+          ends with its run.
+        - The manual frees a full cluster with a batch expiry, which now starts on
+          full drives, and on a host with one CPU. Its former command, ``mc rm --versions
+          --non-current``, brought deleted objects back if it was interrupted or met
+          a lock.
+        - The policies of a disabled user or group can be changed. The account stays
+          disabled meanwhile. This needs ``admin:ImportIAM``.
+        - The policy that ``buckets`` generated is removed with its user or group,
+          and when the account no longer has it.
+        - 'The sample backup site keeps the three newest old versions of each key,
+          as the sample cluster does. Add ``noncurrent_expire_newer_versions: 3``
+          to your copy of its rule, and run ``resync.yml``. ``compare.yml`` names
+          versions that the cluster keeps and that have expired on a replica.'
+        - The temporary credentials of a removed user no longer work for a new user
+          of that name.
+        - Validating ``append-only`` grants takes linear time, and pruning sends no
+          query for each policy.
+        - With Python 3.13 and later, on the controller or a host, a CA of your own
+          without a key usage or key identifiers is accepted, as MinIO accepts it.
+        - With a mistyped or missing ``-i``, ``verify.yml``, ``configure.yml``, ``backup.yml``
+          and other playbooks did nothing, and succeeded. They now fail.
+        - With a new notification target, ``--check --diff`` shows the bucket's notification
+          rule.
+        - '``batch_job`` deleted more than it named if an age was negative or empty,
+          or if a prefix or size had a comma. It now rejects these, also in check
+          mode. It accepts a plain date, and days in the ages of ``keyrotate``.'
+        - '``credentials.yml`` gave a user with a colon in its name the wrong access
+          key.'
+        - '``report.yml`` and ``diagnose.yml`` keep the mode of an existing folder.
+          With ``minio_report_path`` or ``minio_diagnose_path``, they set the folder
+          that you chose to 0750.'
+        - '``restore.yml`` restores a backup with a notification target in one run,
+          with a rolling restart. Its error for a cluster in use names ``minio_backup_restore_overwrite``.'
+        - '``retrieve.yml``, ``compare.yml``, ``resync.yml`` and the playbooks of
+          a failover reject the backup of another bucket or cluster, as ``configure.yml``
+          does.'
+        - adopt.yml - a cluster whose stored settings name a ``queue_dir`` keeps sending
+          events after its takeover. The queue moves to ``/var/lib/minio-queue``.
+        - bucket - a policy that names another bucket, or an empty ``Principal``,
+          is rejected before the bucket is created.
+        - bucket - the run names each Deny statement that a new ``access`` or ``policy``
+          removes.
+        - compare.yml - counts no failed download as a read. Its repair of an undo
+          also buried a lost version of a key that it had not named.
+        - config - a new audit target gets a queue on disk, so a restart loses no
+          waiting entry. A new AMQP target gets ``delivery_mode`` 2 and ``publisher_confirms``,
+          so a restart of RabbitMQ loses no event. Existing targets keep their settings;
+          add ``queue_dir`` or those two to them.
+        - console - anonymous access shows "custom" for ``public-objects`` and for
+          other rules that it called "none" or "readonly" although they allow more.
+        - console - in Rewind, *Share*, *Preview* and *Download* in an object's panel
+          use the version of that time (DATA-150).
+        - credentials.yml - the file ``env`` also sets ``CURL_CA_BUNDLE``, because
+          curl prefers a value that the shell already has.
+        - manifest_info - exports an object that contains the text of the caller's
+          secret key, instead of failing.
+        - minio_grafana - Grafana is installed on a new or replaced monitoring host
+          although another one already has it. The run failed.
+        - minio_host - the firewall lets in each address that a host connects from,
+          such as the first of two in one subnet.
+        - minio_lb - a load balancer takes the VIP again after a restart of its bond,
+          VLAN or bridge, and after a boot at which the interface came late.
+        - minio_server - MinIO starts although the XFS of a drive has shut down. A
+          missing drive delays it by ten seconds instead of 90, and is mounted when
+          it appears.
+        - minio_server - the line of a drive in ``/etc/fstab`` keeps its type and
+          options. Earlier releases wrote ``xfs`` for ext4, so the drive did not mount
+          at the next boot. ``site.yml`` corrects the type. Add options again that
+          were dropped, such as ``_netdev``.
+        - replace_drive.yml - a node that does not respond, or responds with 429,
+          stops the removal of a working drive. The new drive may have ext4.
+        - replace_drive.yml - accepts a new drive that has a file system. It left
+          its own temporary mount behind, and then refused the drive.
+        - replace_node.yml - the new host can have another address. The other load
+          balancers kept the old one, so two hosts held the VIP.
+        - replication_resync - fails if the target cannot decrypt its sample, and
+          warns of SSE-C and archived versions that it could not read.
+        - report.yml, minio_grafana - with less than an hour of metrics, "Days until
+          full" says "too early" instead of "never".
+        - restart.yml - stops before it updates or reboots a host if no other load
+          balancer could take the VIP. ``minio_server_allow_outage`` accepts that
+          downtime.
+        - server - STS tokens survive the restart of a linked site.
+        - server - a batch job that resumes after a restart lists all keys again.
+          It skipped unfinished keys, and reported success (DATA-180).
+        - server - a bucket keeps its other settings if the key of its replication
+          targets is lost.
+        - server - the replication backlog no longer keeps a version that has arrived
+          if one drive has missed its status.
+      minor_changes:
+        - A backup site gets the bucket ``oracle1-sources``, also if its manifest
+          lacks it.
+        - A failed run ends with its cause and the next command, also in AWX. ``verify.yml``
+          names the cause before its consequences.
+        - A grant on a bucket that neither the manifest nor the cluster has gets a
+          warning with the nearest name.
+        - A run shows the plan of the cluster only if it has new drives, and repeats
+          a new warning at its end. ``preflight.yml`` always shows the plan.
+        - In a drill, ``compare.yml`` checks that the test cluster has what the backup
+          serves.
+        - MinIO and ``mc`` are built with newer Go libraries.
+        - Objects with SSE-C, and additional checksums, come back with ``retrieve.yml``.
+        - Policy, lifecycle and CORS files have the limits of the manifest file.
+        - The cluster remembers replaced derived keys, and the secrets of tiers, as
+          fingerprints in policies named ``oracle1-state-*``.
+        - The connection option ``drill`` makes a module fail unless the server belongs
+          to a test cluster.
+        - The execution environment is based on Fedora 45.
+        - The last lines of a run name each account whose secret key was rotated.
+        - The manifest file takes the tags ``!unsafe`` and ``!vault``.
+        - The manual has "A key has leaked" in Emergencies, and "Offboard a user"
+          in Credentials.
+        - The run's last lines name every removed object, and every entry that leaves
+          a list. The modules return these entries in ``removed_entries``.
+        - With ``GOTOOLCHAIN=local``, a Go of a later minor version builds a release
+          too, such as the server of 1.5.0 for a rollback.
+        - '``retrieve.yml`` shows keys, bytes and room before it writes, and refuses
+          what does not fit. ``--check`` lists every key.'
+        - '``retrieve.yml`` takes ``minio_retrieve_time``, and then brings back each
+          key as it was, from the cluster''s own versions or from a replica.'
+        - '``rotate_credentials.yml`` neither deploys nor verifies if only the keys
+          of users and service accounts have changed since the last ``site.yml``.'
+        - apply - a name in ``prune_keep`` that ends with ``*`` stands for all names
+          that begin with it.
+        - apply - returns ``kept_users``, the existing users that ``prune_keep`` names.
+        - apply and the IAM modules no longer fail after a change while a replicated
+          site is offline. ``verify.yml`` still reports that site.
+        - compare.yml - lists every key that differs, in a file if they are more than
+          50.
+        - compare.yml - needs less CPU on the servers, because a listing with metadata
+          verifies its signature only once.
+        - diagnose.yml - ``minio_diagnose_object`` shows who has written and deleted
+          an object, in one sorted table.
+        - minio_prometheus - the alert ``MinioVipNotReady`` fires for a load balancer
+          that could not take the VIP.
+        - minio_server - ``minio_server_directives`` adds your own directives to ``minio.service``.
+        - restart.yml - ``--limit`` maintains only the named hosts.
+        - server - GET and HEAD check the permissions for retention and legal holds
+          only if the object has them.
+        - status.yml - shows health, nodes, drives, space, the forecast, the largest
+          buckets, repairs, the last backup, replication, certificates and alerts
+          on one screen.
+        - verify.yml - the check ``next boot`` fails if a drive would not be mounted,
+          and ``VIP failover`` if a load balancer could not take the VIP.
+      release_summary: "**Up to 1.5.0, a run could succeed although it had not done\
+        \ what you wrote. Check these four things:**\n\n- **Keys that you believed\
+        \ replaced.** A secret key that you changed in the vault was not sent, so\
+        \ the old key still works. A rotated user\n  kept its access keys and temporary\
+        \ credentials. ``configure.yml --check --diff`` names each secret that differs.\
+        \ The next run replaces it.\n- **Permissions and rules that you believed removed.**\
+        \ A policy, member, tag, or lifecycle, notification or replication rule that\
+        \ you deleted from a\n  list is still in force. The same command names each\
+        \ one. A Deny in a bucket policy bound no account. With site replication,\
+        \ an outage could\n  bring back revoked users and keys: update all sites,\
+        \ run ``configure.yml`` and ``drift.yml``, and revoke those again.\n- **Your\
+        \ fstab.** Drives with ext4 have the type ``xfs`` in ``/etc/fstab``, so they\
+        \ do not mount at the next boot. Run ``site.yml`` before you\n  reboot a host.\
+        \ Your own mount options, such as ``_netdev``, were dropped: add them again.\n\
+        - **Restores.** ``retrieve.yml`` could bring back deleted keys, so check that\
+        \ they are still deleted. Check the results of batch jobs with\n  filters,\
+        \ too: a pull took the opposite of ``tags`` and ``metadata``, and a key rotation\
+        \ swapped its dates.\n\nTo update, follow the steps below in their order,\
+        \ and skip the items that do not concern you. ``-i inventories/prod`` belongs\
+        \ to each\nplaybook's command. `Update this collection <docs/update.md>`__\
+        \ has the checks of your data afterwards, and the rollback.\n"
+      removed_features:
+        - Internal modules, filters, lookups and entry points of roles can change
+          in any release. ``docs/reference`` lists what is public.
+        - The internal filter ``pool_moving``, and all options of the internal module
+          ``pool_content_info`` except ``drives``.
+        - "The names of version 0.1.0 are gone. Use the name after the arrow, or delete\
+          \ the line:\n\n- ``minio_server_cluster_name`` \u2192 ``minio_cluster_name``\n\
+          - ``minio_lb_admin_networks`` \u2192 ``minio_admin_networks``\n- ``minio_configure_endpoint``\
+          \ \u2192 ``minio_api_endpoint``\n- ``minio_configure_access_key`` \u2192\
+          \ ``minio_api_access_key``\n- ``minio_configure_secret_key`` \u2192 ``minio_api_secret_key``\n\
+          - ``minio_release_accept_advisories`` \u2192 ``minio_preflight_accept_advisories``\n\
+          - ``minio_care_heal_buckets`` \u2192 ``minio_heal_buckets``\n- ``minio_care_heal_scan``\
+          \ \u2192 ``minio_heal_scan``\n- ``minio_care_heal_report`` \u2192 ``minio_heal_report``\n\
+          - ``minio_care_resync_buckets`` \u2192 ``minio_resync_buckets``\n- ``minio_care_accounts``\
+          \ \u2192 ``minio_accounts``\n- ``minio_care_accounts_retire`` \u2192 ``minio_accounts_retire``\n\
+          - ``minio_prometheus_capacity_warning_percent``, ``minio_prometheus_capacity_critical_percent``,\
+          \ ``minio_prometheus_days_until_full``,\n  ``minio_prometheus_inodes_free_percent``,\
+          \ ``minio_prometheus_error_percent``, ``minio_prometheus_api_error_percent``,\n\
+          \  ``minio_prometheus_slow_seconds``, ``minio_prometheus_waiting_requests``,\
+          \ ``minio_prometheus_rejected_per_second``,\n  ``minio_prometheus_heal_hours``,\
+          \ ``minio_prometheus_scanner_hours``, ``minio_prometheus_usage_hours``,\
+          \ ``minio_prometheus_replication_backlog``,\n  ``minio_prometheus_ilm_backlog``,\
+          \ ``minio_prometheus_certificate_warning_days``, ``minio_prometheus_certificate_critical_days``,\n\
+          \  ``minio_prometheus_clock_skew_seconds``, ``minio_prometheus_backup_hours``,\
+          \ ``minio_prometheus_drift_hours`` \u2192 keys of\n  ``minio_prometheus_limits``,\
+          \ without ``minio_prometheus_``\n- ``minio_care_endpoint``, ``minio_backup_admin_endpoint``,\
+          \ ``minio_backup_endpoint``, ``minio_client_url``, ``minio_diagnose_endpoint``,\n\
+          \  ``minio_prometheus_endpoint``, ``minio_report_endpoint``, ``minio_topology_endpoint``,\
+          \ ``minio_upgrade_endpoint``, ``minio_verify_endpoint`` \u2192\n  ``minio_api_endpoint``\n\
+          - ``minio_care_access_key``, ``minio_care_secret_key``, ``minio_backup_admin_access_key``,\
+          \ ``minio_backup_admin_secret_key``,\n  ``minio_client_access_key``, ``minio_client_secret_key``,\
+          \ ``minio_diagnose_access_key``, ``minio_diagnose_secret_key``,\n  ``minio_prometheus_access_key``,\
+          \ ``minio_prometheus_secret_key``, ``minio_report_access_key``, ``minio_report_secret_key``,\n\
+          \  ``minio_topology_access_key``, ``minio_topology_secret_key``, ``minio_upgrade_access_key``,\
+          \ ``minio_upgrade_secret_key``,\n  ``minio_verify_access_key``, ``minio_verify_secret_key``\
+          \ \u2192 ``minio_api_access_key``, ``minio_api_secret_key``\n- ``minio_care_ca_file``,\
+          \ ``minio_backup_admin_ca_file``, ``minio_backup_ca_file``, ``minio_client_ca_file``,\
+          \ ``minio_configure_ca_file``,\n  ``minio_diagnose_ca_file``, ``minio_prometheus_ca_file``,\
+          \ ``minio_report_ca_file``, ``minio_topology_ca_file``, ``minio_upgrade_ca_file``,\n\
+          \  ``minio_verify_ca_file``, ``minio_lb_server_ca``, ``minio_report_prometheus_ca``\
+          \ \u2192 ``minio_tls_extra_authorities``, with the PEM text\n- ``minio_care_secrets_dir``,\
+          \ ``minio_grafana_secrets_dir``, ``minio_prometheus_secrets_dir`` \u2192\
+          \ ``minio_configure_secrets_dir``, one directory for\n  all\n- ``minio_lb_server_addresses``,\
+          \ ``minio_prometheus_addresses``, ``minio_watchdog_addresses`` \u2192 ``minio_address``\
+          \ of each host\n- ``minio_lb_servers``, ``minio_prometheus_servers``, ``minio_prometheus_balancers``,\
+          \ ``minio_prometheus_monitors``, ``minio_watchdog_servers`` \u2192\n  the\
+          \ groups ``minio_server``, ``minio_lb`` and ``minio_monitoring``\n- ``minio_server_api_address``,\
+          \ ``minio_server_console_address`` \u2192 ``minio_server_networks`` limits\
+          \ who may connect\n- ``minio_lb_metrics_networks`` \u2192 ``minio_admin_networks``\n\
+          - ``minio_lb_tls``, ``minio_lb_server_tls``, ``minio_prometheus_tls``, ``minio_prometheus_web_tls``,\
+          \ ``minio_watchdog_tls`` \u2192 ``minio_tls_source``\n- ``minio_lb_server_port``,\
+          \ ``minio_prometheus_server_port``, ``minio_watchdog_port`` \u2192 ``minio_server_api_port``\n\
+          - ``minio_lb_server_tls_name`` \u2192 ``minio_tls_shared_name``\n- ``minio_lb_server_console_port``\
+          \ \u2192 ``minio_server_console_port``\n- ``minio_grafana_prometheus_ca``\
+          \ \u2192 ``minio_grafana_prometheus_authority``, with the PEM text\n- ``minio_grafana_prometheus_user``,\
+          \ ``minio_grafana_prometheus_password`` \u2192 ``minio_prometheus_web_user``,\
+          \ ``minio_prometheus_web_password``\n- ``minio_backup_restore_key_file``\
+          \ \u2192 ``minio_backup_restore_key``, with the key's text\n- ``minio_upgrade_release``,\
+          \ ``minio_client_release`` \u2192 ``minio_release``, ``minio_release_client``\n\
+          - any other variable that preflight of 1.5.0 called \"no longer configurable\"\
+          \ \u2192 none; it had no effect\n- roles ``minio_care``, ``minio_topology``,\
+          \ ``minio_upgrade`` \u2192 the playbooks, such as ``heal.yml``, ``decommission.yml``\
+          \ and ``upgrade.yml``\n- roles ``minio_client``, ``minio_release`` \u2192\
+          \ role ``minio_server``\n- roles ``minio_verify``, ``minio_diagnose`` \u2192\
+          \ role ``minio_report`` with ``tasks_from: verify`` or ``diagnose``\n- modules\
+          \ ``info``, ``export`` \u2192 ``cluster_info``, ``manifest_info``\n- module\
+          \ ``server_tuning`` \u2192 ``ansible.posix.sysctl``, or the variable ``minio_server_tuning``\n\
+          - modules ``diagnosis``, ``pool_content``, ``probe``, ``server_state``,\
+          \ ``host_files``, ``host_packages``, ``host_units``; filters\n  ``drive_identity``,\
+          \ ``new_drives``, ``pool_switch`` \u2192 none; they were internal\n- option\
+          \ ``region`` of all modules \u2192 none; the server reports its region\n\
+          - option ``bucket`` of ``replication_resync`` \u2192 ``buckets``\n- ``make\
+          \ molecule SCENARIO=tls`` and ``images`` \u2192 ``operations`` and ``default``\n"
+        - The variable ``minio_topology_set_aside``. Remove it from your inventory
+          and commands. Copies in ``.minio.sys/superseded`` stay on the drives (``docs/topology.md``).
+        - make certify - the target and ``certified.yml`` are removed. Preflight warns
+          of every MinIO release except the default one.
+      security_fixes:
+        - A Deny in a bucket policy binds accounts (ORACLE1-2026-030), and a client
+          cannot forge its address with ``X-Forwarded-For`` (SN-2026-018).
+        - A Deny of ``s3:ListBucketVersions`` holds although ``s3:ListBucket`` is
+          allowed, and so does a Deny of the actions on the tags of a version.
+        - A fan-out upload needs the permission for each of its keys.
+        - Policy conditions see the fields of a form upload, the versions in a bulk
+          delete, the remaining retention days of an upload, and the signature version
+          of an upload with a trailer. ``Null`` is true for a missing ``aws:Referer``,
+          ``aws:UserAgent``, ``aws:username``, ``aws:userid`` or ``s3:versionid``.
+        - The error for ``{{`` in a manifest file printed the secrets that followed
+          it. It now names the line. If you have seen that error, change the secrets
+          that it showed.
+        - With ansible-core 2.22, a password in a URL or a connection string is masked
+          in the output again.
+        - bucket, apply - a bucket is created together with its policy, versioning,
+          default retention and encryption, also on linked sites. An upload could
+          arrive before them, and stayed unprotected (DATA-181).
+        - server - a linked site that starts asks the other sites for revocations
+          before it serves accounts, for four seconds at most.
+        - server - a node that was cut off while STS tokens were revoked rejects them
+          after its return.
+        - server - after the removal of an overwritten built-in policy, all nodes
+          use the built-in one again. Most kept the removed one for some minutes.
+        - server - removing a user revokes its STS tokens. They worked again for a
+          new user of the same name.
+        - server - with a key, the definitions of batch jobs are encrypted, and so
+          are the accounts, settings and tiers from before the key.
+        - server - with site replication, a revocation now survives an outage and
+          a late message (SN-2026-013). That covers removed users, access keys, groups,
+          members and policies, detached policies, disabled accounts, revoked STS
+          tokens, rotated secret keys and narrowed key policies. Update all sites,
+          then run ``configure.yml`` and ``drift.yml``, and revoke again what an earlier
+          outage has brought back.
+    fragments:
+      - 2.0.0.yml
+      - adopted-queues.yml
+      - claim.yml
+      - compare-only-reads.yml
+      - cuts.yml
+      - deny.yml
+      - empty-filters.yml
+      - everyday-speed.yml
+      - first-requests.yml
+      - full-means-refused.yml
+      - given-secrets.yml
+      - next-boot.yml
+      - no-starvation.yml
+      - one-frozen-set.yml
+      - one-name.yml
+      - one-screen.yml
+      - pages-and-filters.yml
+      - retrieve.yml
+      - revocations.yml
+      - safe-defaults.yml
+      - secrets-at-rest.yml
+      - slips.yml
+      - small-findings.yml
+      - toolchain.yml
+      - whole-lists.yml
+    release_date: '2027-01-08'
