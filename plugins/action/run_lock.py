@@ -153,6 +153,9 @@ class ActionModule(ActionBase):
     def _try(self, lock: list[str], text: str) -> None:
         """Renew or release the run lock. Ignore errors, because the host could be rebooting."""
         with contextlib.suppress(AnsibleError, OSError):
-            signal.alarm(LEASE // 2)
-            self._call(lock, text)
-        signal.alarm(0)
+            # The alarm raises TimeoutError wherever it arrives, so it must end inside this block.
+            try:
+                signal.alarm(LEASE // 2)
+                self._call(lock, text)
+            finally:
+                signal.alarm(0)

@@ -650,17 +650,22 @@ def main() -> None:
     for peer in peers.values():
         peer.start()
     lift()
-    signal.signal(signal.SIGTERM, lambda *_arguments: sys.exit(0))
-    try:
-        # Three threads per server, because a probe of an unreachable host can still be running when the next probe cycle starts.
-        with ThreadPoolExecutor(3 * len(servers)) as pool:
-            while versions() == before:
+    # The handler runs between any two instructions, also while a lock is held. So it neither raises nor takes a lock.
+    signals: list[int] = []
+    signal.signal(signal.SIGTERM, lambda number, _frame: signals.append(number))
+    # Three threads per server, because a probe of an unreachable host can still be running when the next probe cycle starts.
+    with ThreadPoolExecutor(3 * len(servers)) as pool:
+        try:
+            while not signals and versions() == before:
                 begin = time.monotonic()
                 look(watch, pool, peers, voice)
                 time.sleep(0 if watch.urgent else max(0.0, INTERVAL - (time.monotonic() - begin)))
-    finally:
-        if watch.fenced:
-            lift()
+        finally:
+            # Before the pool waits for its probes, one of which may hang in a DNS lookup.
+            if watch.fenced:
+                lift()
+    if signals:
+        return
     # The script or its settings changed, so restart with exec, which keeps the PID. To systemd, an exit would look like a crash.
     os.execv(sys.executable, [sys.executable, *sys.argv])
 

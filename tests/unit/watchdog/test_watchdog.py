@@ -480,6 +480,33 @@ def test_watchdog_reloads_changed_settings_without_exiting(tmp_path):
     assert process.returncode == 0 and said.count("minio2") == 1, said
 
 
+def test_sigterm_lets_the_probe_cycle_end_and_then_lifts_the_fence(tmp_path, monkeypatch):
+    """An exception from the signal handler could leave a future's lock held, and the pool would never shut down."""
+    steps, settings = [], tmp_path / "settings.json"
+    servers = {"minio1": {"address": "127.0.0.1", "port": 1, "vote_port": 1}}
+    told = {**SETTINGS, "servers": servers, "returning": str(tmp_path / "returning")}
+    settings.write_text(json.dumps(told))
+    (tmp_path / "returning").mkdir()
+
+    def look(watch, pool, *_others):
+        watch.fenced = "minio2"
+        pool.submit(lambda: until(lambda: steps.count("lift") == 2) and steps.append("probe ends"))
+        signal.raise_signal(signal.SIGTERM)
+        steps.append("cycle ends")
+
+    monkeypatch.setattr(sys, "argv", [watchdog.__file__, str(settings)])
+    monkeypatch.setattr(watchdog, "look", look)
+    monkeypatch.setattr(watchdog, "speak", lambda _settings: None)
+    monkeypatch.setattr(watchdog, "lift", lambda: steps.append("lift"))
+    monkeypatch.setattr(os, "execv", lambda *_command: steps.append("restart"))
+    handler = signal.getsignal(signal.SIGTERM)
+    try:
+        watchdog.main()
+    finally:
+        signal.signal(signal.SIGTERM, handler)
+    assert steps == ["lift", "cycle ends", "lift", "probe ends"]
+
+
 def test_watchdog_ignores_missing_or_incomplete_load_balancer_settings(tmp_path):
     settings = tmp_path / "minio_lb.json"
     assert watchdog.described(None) is None and watchdog.described(str(settings)) is None
