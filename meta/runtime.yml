@@ -1,5 +1,5 @@
 ---
-requires_ansible: ">=2.22.0"
+requires_ansible: ">=2.22.0,<2.23"
 action_groups:
   # This group lets a play set the connection options once for all these modules:
   # module_defaults: {group/oracle1.minio.minio: {endpoint: ..., access_key: ..., secret_key: ...}}

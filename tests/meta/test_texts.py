@@ -128,6 +128,15 @@ def test_requirements_yml_matches_the_dependencies_in_galaxy_yml() -> None:
     assert required == repository.load("galaxy.yml")["dependencies"]
 
 
+def test_every_installation_bounds_ansible_core_as_the_collection_does() -> None:
+    bound = repository.load("meta/runtime.yml")["requires_ansible"].partition(",")[2]
+    assert bound.startswith("<")
+    assert re.search(rf"^ansible-core\S+,{bound};", repository.text("requirements.txt"), re.M)
+    for page in ("README.md", "docs/getting_started.md", "docs/update.md"):
+        for line in re.findall(r"pip install .*\bansible\b(?![/_]).*", repository.text(page)):
+            assert "requirements.txt" in line or f"ansible-core{bound}" in line
+
+
 def test_pinned_python_library_versions_satisfy_requirements_txt() -> None:
     def requirements(path: str) -> list[Requirement]:
         return [

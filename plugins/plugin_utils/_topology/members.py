@@ -43,7 +43,7 @@ _UNLOCKED = (
     "If this controller has no SSH access, set minio_lock: false to skip the attempt."
 )
 # Matches the errors of a Python that is too old for Ansible: up to 3.6, and later ones.
-_OLD_PYTHON = re.compile("future feature annotations|requires a minimum of Python")
+_OLD_PYTHON = re.compile(r"future feature annotations|Ansible requires Python (\S+) or newer")
 _CONNECT = "Check ansible_host and ansible_user, and that ssh connects from the controller"
 
 
@@ -276,7 +276,13 @@ def _spare_nodes(
 
 def _unusable(name: str, result: Facts, installed: bool, needs: str) -> str:
     error = str(result.get("msg", "")).strip()
-    if _OLD_PYTHON.search(f"{error} {result.get('module_stderr')} {result.get('module_stdout')}"):
+    output = f"{error} {result.get('module_stderr')} {result.get('module_stdout')}"
+    if old := _OLD_PYTHON.search(output):
+        if old[1] not in (None, "3.9"):
+            return (
+                f"{name} cannot be used: this ansible-core needs Python {old[1]} on the hosts. Run "
+                "`pip install -r requirements.txt` on the controller, for one that works with 3.9"
+            )
         return (
             f"{name} cannot be used: its Python is too old. The hosts need 3.9 or later as "
             "/usr/bin/python3; use a newer distribution (docs/hosts.md)"

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+import json
+import subprocess
+import sys
+
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import membership
@@ -175,6 +179,18 @@ def test_python_3_6_is_named_as_the_cause_and_not_taken_for_an_outage():
     }
     (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": old}, needs="quorum")["problems"]
     assert "minio3" in problem and "Python is too old" in problem and "3.9" in problem
+
+
+def test_python_3_8_is_named_as_the_cause_in_the_words_of_the_installed_ansible():
+    code = "import sys; sys.version_info = (3, 8); import ansible.module_utils.basic"
+    said = subprocess.run([sys.executable, "-c", code], capture_output=True, check=False).stdout
+    old = json.loads(said)
+    (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": old}, needs="quorum")["problems"]
+    assert "Python is too old" in problem and "ssh" not in problem
+    # What a later ansible-core says on RHEL 9.
+    old["msg"] = old["msg"].replace("Python 3.9", "Python 3.10")
+    (problem,) = survey(GROUPS, {**installed(GROUPS), "minio3": old}, needs="quorum")["problems"]
+    assert "needs Python 3.10" in problem and "pip install -r requirements.txt" in problem
 
 
 def test_first_installation_fails_if_any_host_is_unreachable():
