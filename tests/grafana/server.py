@@ -157,5 +157,6 @@ if __name__ == "__main__":
         serve()
     elif sys.argv[1:] == ["cli", "admin", "reset-admin-password", "--password-from-stdin"]:
         PASSWORD.write_text(digest(sys.stdin.readline().rstrip("\n")))
+        print("Admin password changed successfully")
     else:
         sys.exit(__doc__)

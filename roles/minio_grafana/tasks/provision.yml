@@ -22,6 +22,18 @@
         chdir: "{{ __minio_grafana_account.home }}"
       no_log: true
       changed_when: true
+      register: __minio_grafana_reset
+
+    # Grafana also exits with 0 if it has changed nothing.
+    - name: provision | Check that Grafana has changed the password
+      ansible.builtin.assert:
+        that: "'Admin password changed successfully' in __minio_grafana_reset.stdout"
+        quiet: true
+        fail_msg: >-
+          Grafana has not taken minio_grafana_admin_password, because its user with the ID 1 is missing or is no server admin.
+          Make that user a server admin again. If it is deleted, set the password of your admin in Grafana, and
+          write it into {{ __minio_grafana_password_file }}, without a line break
+      when: __minio_grafana_reset is not skipped
 
 # Runs before the package is installed, so that Grafana finds these files at its first start.
 - name: provision | Create Grafana's user, data source and dashboards

@@ -69,7 +69,8 @@ def test_signing_key_is_replaced_only_by_another_key(tmp_path: Path) -> None:
 
 
 def test_admin_password_is_reset_in_grafanas_home(tmp_path: Path) -> None:
-    (tmp_path / "runuser").write_text(f"#!/bin/sh\n(pwd; cat) > {tmp_path}/seen\n")
+    script = f"#!/bin/sh\n(pwd; cat) > {tmp_path}/seen\n"
+    (tmp_path / "runuser").write_text(f"{script}echo Admin password changed successfully\n")
     (tmp_path / "runuser").chmod(0o755)
     variables = {
         "minio_grafana_admin_password": "another-password",
@@ -81,6 +82,10 @@ def test_admin_password_is_reset_in_grafanas_home(tmp_path: Path) -> None:
     }
     play(tmp_path, "provision", variables)
     assert (tmp_path / "seen").read_text() == "/usr/share\nanother-password\n"
+    # Without an admin whose ID is 1, Grafana changes nothing, and exits with 0.
+    (tmp_path / "runuser").write_text(script)
+    with pytest.raises(AssertionError, match="has not taken minio_grafana_admin_password"):
+        play(tmp_path, "provision", variables)
 
 
 @pytest.mark.parametrize("settings", [{}, {"plugins": {"preinstall": "grafana-clock-panel"}}])
