@@ -141,7 +141,7 @@ def venv() -> Path:
     """Create .venv, or recreate it if requirements.lock has changed. Return its bin directory."""
     home, wanted = ROOT / ".venv", hashlib.sha256(LOCK.read_bytes()).hexdigest()
     stamp = home / "requirements.sha256"
-    if stamp.exists() and stamp.read_text() == wanted:
+    if stamp.exists() and stamp.read_text() == wanted and (home / "bin" / "pip").exists():
         return home / "bin"
     if Path(sys.executable).resolve().parent == Path("/usr/bin"):
         install(["python3-venv"])
@@ -205,6 +205,8 @@ def newer_python(home: Path) -> None:
                 f"downloaded. Install Python {needed}, then repeat the `make` command with "
                 f"PYTHON3=python{needed}."
             ) from error
+        # uv adds no pip by itself. `make bundle` needs it, and so does a build on a machine without Go.
+        run(str(home / "bin" / "python"), "-m", "ensurepip", "--default-pip")
         fetch(uv, "pip", "install", "-q", "--python", str(home / "bin" / "python"), INSTALLER)
 
 

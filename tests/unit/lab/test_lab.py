@@ -8,6 +8,7 @@ import shutil
 import socket
 import subprocess
 import sys
+import venv
 from pathlib import Path
 
 import bootstrap
@@ -287,6 +288,16 @@ def test_error_for_an_outdated_python_names_the_version_to_install(tmp_path, mon
         match="No interpreter found\nThe collection needs Python 3.15 or later.*\n*.*Install Python 3.15.*PYTHON3=python3.15",
     ):
         bootstrap.newer_python(tmp_path)
+
+
+@pytest.mark.nightly
+def test_venv_that_uv_recreates_for_a_newer_python_has_pip(tmp_path, monkeypatch):
+    venv.create(home := tmp_path / ".venv", symlinks=True)
+    shutil.copy(Path(sys.executable).with_name("uv"), home / "bin")
+    monkeypatch.setenv("PATH", f"{Path(sys.executable).resolve().parent}:{os.environ['PATH']}")
+    monkeypatch.setenv("UV_PYTHON_DOWNLOADS", "never")
+    bootstrap.newer_python(home)
+    assert "(python 3.1" in containers.run(str(home / "bin/pip"), "--version")
 
 
 def test_failed_command_reports_its_last_output_lines():
