@@ -1,0 +1,87 @@
+// Copyright (c) 2026 the oracle1.minio maintainers
+// SPDX-License-Identifier: AGPL-3.0-or-later
+
+package cmd
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"path"
+	"strings"
+)
+
+var errAccountFileTaken = AdminError{
+	Code: "XMinioAdminInvalidArgument", StatusCode: http.StatusBadRequest,
+	Message: "Another account has this name, except for its slashes",
+}
+
+// isCanonicalName says whether a name is the only one that leads to its file.
+func isCanonicalName(name string) bool {
+	return IsValidObjectName(name) && !strings.HasPrefix(name, SlashSeparator)
+}
+
+// listedName is the name that a listing of the IAM files gives. Other builds store "a/", "/a" and "a//b"
+// without the surplus slashes. A name with a dot segment stays as it is, so it has no file.
+func listedName(name string) string {
+	if !strings.Contains(name, SlashSeparator) || hasBadPathComponent(name) {
+		return name
+	}
+	return strings.Trim(path.Clean(name), SlashSeparator)
+}
+
+// isExternalUserName says whether a login by certificate or plugin would take an account of this name for its own.
+func isExternalUserName(name string) bool {
+	return strings.HasPrefix(name, "tls"+getKeySeparator()) || strings.HasPrefix(name, "custom"+getKeySeparator())
+}
+
+// storedAccessKey returns the key of an account that was read under this name, or "" if the account belongs in
+// another file. Very old files have no key.
+func storedAccessKey(account UserIdentity, name string) string {
+	key := cmp.Or(account.Credentials.AccessKey, listedName(name))
+	if listedName(key) != listedName(name) {
+		return ""
+	}
+	return key
+}
+
+// loadListedUser loads an account that a listing has found, under the key that it was stored with.
+func (iamOS *IAMObjectStore) loadListedUser(ctx context.Context, listed string, userType IAMUserType, m map[string]UserIdentity) error {
+	account, err := iamOS.loadUserIdentity(ctx, listed, userType)
+	if err == nil {
+		m[account.Credentials.AccessKey] = account
+	}
+	return err
+}
+
+// checkAccountFile fails if the file for this name holds another account.
+func (iamOS *IAMObjectStore) checkAccountFile(ctx context.Context, name string, userType IAMUserType) error {
+	if userType == stsUser && isCanonicalName(name) {
+		return nil // The server chooses these keys, and a login should not wait for a read.
+	}
+	var account UserIdentity
+	if err := iamOS.loadIAMConfig(ctx, &account, getUserIdentityPath(name, userType)); err != nil {
+		if err == errConfigNotFound || isCanonicalName(name) {
+			return nil // A change must be able to replace a damaged file.
+		}
+		return err
+	}
+	if holder := storedAccessKey(account, name); holder != "" && holder != name {
+		return errAccountFileTaken
+	}
+	return nil
+}
+
+// checkAttachmentFile fails if the list of policies for this name is that of another local user or group.
+// A directory or an identity plugin chooses its own names, such as URLs.
+func (iamOS *IAMObjectStore) checkAttachmentFile(ctx context.Context, name string, userType IAMUserType, isGroup bool) error {
+	switch {
+	case isCanonicalName(name+".json") || iamOS.usersSysType != MinIOUsersSysType:
+		return nil
+	case isGroup:
+		return errRecordName
+	case userType == regUser:
+		return iamOS.loadUser(ctx, name, regUser, map[string]UserIdentity{})
+	}
+	return nil
+}
