@@ -31,6 +31,7 @@ def test_every_minio_data_integrity_patch_has_a_regression_test() -> None:
     # These fix races that only a Go test can provoke reliably, or a single function.
     for name in (
         "bounded-wildcards",
+        "contained-panics",
         "stream-keeps-error",
         "complete-stream-succeeds",
         "site-replication-lock",

@@ -4,7 +4,7 @@
 package cmd
 
 import (
-	"bufio"
+	"bytes"
 	"io"
 	"net/http"
 	"regexp"
@@ -74,8 +74,12 @@ func unsupportedFeature(handlerName string, r *http.Request) string {
 		}
 	}
 	if elements := unsupportedElements[handlerName]; elements != nil {
-		body := bufio.NewReaderSize(r.Body, int(min(max(r.ContentLength, 16<<10), 1<<20)))
-		start, _ := body.Peek(body.Size())
+		start, err := io.ReadAll(io.LimitReader(r.Body, 1<<20))
+		var rest io.Reader = r.Body
+		if err != nil {
+			rest = failedReader{err}
+		}
+		body := io.MultiReader(bytes.NewReader(start), rest)
 		r.Body = struct {
 			io.Reader
 			io.Closer
@@ -100,3 +104,8 @@ func rejectUnsupported(handlerName string, handler http.HandlerFunc) http.Handle
 		handler(w, r)
 	}
 }
+
+// failedReader repeats an error that an earlier read has consumed.
+type failedReader struct{ err error }
+
+func (f failedReader) Read([]byte) (int, error) { return 0, f.err }

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"io"
 	"sync"
+
+	"github.com/minio/pkg/v3/sync/errgroup"
 )
 
 // lendBlock bounds a write to the consumer, whose deadline counts for each write.
@@ -27,6 +29,7 @@ func Produce(producer func(io.Writer) error) *LendPipe {
 	go func() {
 		GrowStack()
 		defer close(p.done)
+		defer errgroup.Recover(func(err error) { p.err = err })
 		p.err = cmp.Or(producer(lender{p}), io.EOF)
 	}()
 	return p
