@@ -27,9 +27,10 @@ options:
       - V(usage) returns the usage of each bucket (one request).
       - V(tiers) returns the remote tiers and their usage (two requests).
       - V(buckets) returns the names of the buckets that the account can see (one request).
+      - V(optional_apis) returns the requests to the APIs that are off by default (one request).
     type: list
     elements: str
-    choices: [cluster, pools, healing, replication, usage, tiers, buckets]
+    choices: [cluster, pools, healing, replication, usage, tiers, buckets, optional_apis]
     default: [cluster]
 attributes:
   check_mode:
@@ -541,6 +542,13 @@ info:
       returned: when O(gather) has V(buckets)
       type: list
       elements: str
+    optional_apis:
+      description:
+        - Requests since the servers' start, for each of C(select), C(fanout) and C(zip) that has
+          any. Only the default build counts the last two.
+      returned: when O(gather) has V(optional_apis)
+      type: dict
+      version_added: 3.0.0
     bucket_usage:
       description: Usage per bucket as of the server's last scan, which may be minutes old.
       returned: when O(gather) has V(usage)

@@ -96,6 +96,11 @@ options:
     elements: str
     default: []
     version_added: 1.5.0
+  metrics_scheme:
+    description: V(http) or V(https), to read the metrics of this host's MinIO server.
+    type: str
+    default: ""
+    version_added: 3.0.0
   known:
     description:
       - Facts gathered earlier in this run. If set, they are returned without contacting the host.
@@ -441,6 +446,11 @@ facts:
     fapolicyd:
       description: Whether fapolicyd runs.
       type: bool
+    optional_apis:
+      description:
+        - Number of requests to each optional API that has any. Empty without O(metrics_scheme).
+      type: dict
+      version_added: 3.0.0
     lost_at_boot:
       description:
         - Entries of O(peers) that are in C(/etc/hosts) now, but will be lost when cloud-init
@@ -454,6 +464,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.oracle1.minio.plugins.module_utils._common import optional_apis
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import parse_systemd
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import (
     drives,
@@ -465,7 +476,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import (
     system,
     vip,
 )
-from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain
+from ansible_collections.oracle1.minio.plugins.module_utils._node import lb_drain, metrics
 from ansible_collections.oracle1.minio.plugins.module_utils._node.process import (
     intact_binary,
     release_of,
@@ -502,6 +513,7 @@ ARGUMENTS = {
     "clients": {"type": "list", "elements": "str", "default": []},
     "shared_address": {"type": "str", "default": ""},
     "packages": {"type": "list", "elements": "str", "default": []},
+    "metrics_scheme": {"type": "str", "default": ""},
     "known": {"type": "dict", "default": {}},
     "resolve_timeout": {"type": "float", "default": 2},
 }
@@ -513,6 +525,7 @@ def main() -> None:
     client = system.ssh_client() if module.params["admin_networks"] else ""
     peers = system.resolve(module.params["peers"], module.params["resolve_timeout"])
     targets = [*module.params["targets"], *(one for peer in peers for one in peer["addresses"])]
+    environment = parse_systemd(system.read_text(ENVIRONMENT))
     facts = {
         **system.system(),
         "other_python": system.other_python(),
@@ -527,8 +540,9 @@ def main() -> None:
         "load_balancer": lb_drain.state(),
         "client": release_of(CLIENT),
         "hidden_client": ownership.hidden_client(),
-        "encryption": encryption.found(
-            parse_systemd(system.read_text(ENVIRONMENT)), system.read_text
+        "encryption": encryption.found(environment, system.read_text),
+        "optional_apis": optional_apis.count(
+            metrics.read(module.params["metrics_scheme"], environment)
         ),
         "pools": system.pools(system.read_text(ENVIRONMENT), system.read_text(CONFIGURATION)),
         "release": release_of(BINARY),

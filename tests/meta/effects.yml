@@ -118,6 +118,7 @@ deploy minio_server:
   - [minio_server_listen_address, 192.0.2.11, *environment, "--address 192.0.2.11:9001"]
   - [minio_server_inline_objects, false, *environment, ORACLE1_INLINE_OBJECTS=off]
   - [minio_server_change_log_mib, 60, *environment, ORACLE1_CHANGE_LOG_MIB=60]
+  - [minio_server_optional_apis, [zip, select], *environment, "ORACLE1_OPTIONAL_APIS=select,zip"]
   - [minio_server_set_aside_days, 2, *environment, ORACLE1_SET_ASIDE_DAYS=2]
   - [minio_tls_source, none, *environment, 'MINIO_VOLUMES=http://']
   - [minio_server_user, storage, &unit /etc/systemd/system/minio.service, User=storage]

@@ -36,7 +36,7 @@ from tests.support.collection.nginx import CLIENT, PROXY, nginx, rendered
 from tests.support.drives import missed
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY, Endpoint
 from tests.support.network import free_port
-from tests.support.nodes import Nodes
+from tests.support.nodes import OPTIONAL_APIS, Nodes
 from tests.support.s3 import must
 from tests.support.server import Server
 from tests.support.waiting import eventually
@@ -47,7 +47,7 @@ PLACES = 3
 
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[str]]:
-    limit = {"MINIO_API_REQUESTS_MAX": str(3 * PLACES)}
+    limit = {"MINIO_API_REQUESTS_MAX": str(3 * PLACES), **OPTIONAL_APIS}
     with Nodes(
         tmp_path_factory.mktemp("nodes"), drives=2, environment=limit, own_addresses=True
     ) as started:

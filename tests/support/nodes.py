@@ -51,6 +51,7 @@ ENVIRONMENT = {
 }
 # For tests in which the scanner's reads, repairs or retries would hide what they measure.
 NO_SCANNER = {"_MINIO_SCANNER": "off"}
+OPTIONAL_APIS = {"ORACLE1_OPTIONAL_APIS": "select,fanout,zip"}
 # The MinIO settings that the role minio_server writes to its environment file.
 INLINING = {"MINIO_STORAGE_CLASS_INLINE_BLOCK": "0", "ORACLE1_INLINE_OBJECTS": "on"}
 

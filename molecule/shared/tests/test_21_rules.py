@@ -52,14 +52,15 @@ def test_load_balancer_blocks_no_s3_feature_if_the_server_has_the_security_patch
         s3.put_object_retention(**place, Retention={}, BypassGovernanceRetention=True)
         s3.delete_object_tagging(**place)
         assert s3.get_object_attributes(**place, ObjectAttributes=["ObjectSize"])["ObjectSize"] == 4
-        rows = s3.select_object_content(
-            **place,
-            ExpressionType="SQL",
-            Expression="select _2 from s3object",
-            InputSerialization={"CSV": {}},
-            OutputSerialization={"CSV": {}},
-        )["Payload"]
-        assert b"".join(row["Records"]["Payload"] for row in rows if "Records" in row) == b"2\n"
+        # This refusal is the server's, so nginx has passed the request.
+        with pytest.raises(s3.exceptions.ClientError, match="select to minio_server_optional_apis"):
+            s3.select_object_content(
+                **place,
+                ExpressionType="SQL",
+                Expression="select _2 from s3object",
+                InputSerialization={"CSV": {}},
+                OutputSerialization={"CSV": {}},
+            )
     finally:
         s3.delete_object(**place, VersionId=version)
         s3.delete_bucket(Bucket=place["Bucket"])

@@ -24,6 +24,7 @@ from typing import Any
 from urllib.parse import SplitResult, urlsplit
 from xml.etree import ElementTree
 
+from . import prometheus_token
 from .crypto import decrypt, encrypt
 from .errors import (
     NotMinIO,
@@ -275,10 +276,16 @@ class Client:
         """Send a GET request to the KMS API."""
         return self._send("GET", KMS + command, query, b"", {}, attempt, reading=True)
 
-    def metrics(self, token: str) -> str:
-        """Return the cluster's metrics in Prometheus' text format. `token` is a bearer token."""
-        path, bearer = "/minio/v2/metrics/cluster", {"Authorization": f"Bearer {token}"}
-        answer = self._send("GET", path, None, b"", bearer, "read the metrics", reading=True)
+    def metrics(self) -> str:
+        """Return the cluster's metrics in Prometheus' text format, or "" without the permission."""
+        path = "/minio/v2/metrics/cluster"
+        bearer = prometheus_token.header(self.access_key, self.secret_key)
+        try:
+            answer = self._send("GET", path, None, b"", bearer, "read the metrics", reading=True)
+        except Rejected as error:
+            if error.status in (401, 403):
+                return ""
+            raise
         return answer.body.decode()
 
     def like(self, **changes: Any) -> Client:

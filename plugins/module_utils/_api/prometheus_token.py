@@ -20,6 +20,8 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 DAY = 86400
+# Keeps the year of the expiry at four digits.
+MOST_DAYS = 999999
 SPEC: dict[str, dict[str, Any]] = {
     "account_access_key": {"type": "str", "required": True, "no_log": False},
     "account_secret_key": {"type": "str", "required": True, "no_log": True},
@@ -49,6 +51,11 @@ def make(access_key: str, secret_key: str, expires: int) -> str:
     )
     signed = ".".join(_encoded(json.dumps(part, separators=(",", ":")).encode()) for part in parts)
     return f"{signed}.{_signature(signed, secret_key)}"
+
+
+def header(access_key: str, secret_key: str) -> dict[str, str]:
+    """Return the header for one look at the metrics. It allows for a server whose clock is fast."""
+    return {"Authorization": f"Bearer {make(access_key, secret_key, int(time.time()) + 900)}"}
 
 
 def expiry(token: str, access_key: str, secret_key: str) -> int:
@@ -105,6 +112,11 @@ def run() -> None:
         module.fail_json(
             msg=f"prometheus_token {account[0]}: renew_before_days must be at least 0 and less "
             "than valid_days"
+        )
+    if params["valid_days"] > MOST_DAYS:
+        module.fail_json(
+            msg=f"prometheus_token {account[0]}: valid_days is {params['valid_days']}: use at most "
+            f"{MOST_DAYS}"
         )
     if not account[1]:
         module.fail_json(

@@ -6,12 +6,9 @@
 from __future__ import annotations
 
 import re
-import time
 from typing import Any
 
-from .._api import prometheus_token
 from .._api.client import Client
-from .._api.errors import Rejected
 
 # Seconds after which a backlog gets a warning.
 LATE = 900
@@ -22,15 +19,8 @@ SAMPLE = re.compile(
 
 def read(client: Client) -> list[dict[str, Any]]:
     """Return {bucket, versions, age} for each replicated bucket, over the nodes that are online."""
-    token = prometheus_token.make(client.access_key, client.secret_key, int(time.time()) + 900)
-    try:
-        page = client.metrics(token)
-    except Rejected as error:
-        if error.status in (401, 403):
-            return []
-        raise
     found: dict[str, dict[str, Any]] = {}
-    for kind, bucket, value in SAMPLE.findall(page):
+    for kind, bucket, value in SAMPLE.findall(client.metrics()):
         entry = found.setdefault(bucket, {"bucket": bucket, "versions": 0, "age": 0})
         if kind == "versions":
             entry["versions"] += int(float(value))

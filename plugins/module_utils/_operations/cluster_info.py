@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any, Callable
 
 from .._api.client import NEVER, Client
+from .._common import optional_apis
 from .._engine.action import Step
 from .._resources.bucket import replication
 from .._resources.bucket.resource import BUCKET
@@ -327,6 +328,7 @@ GATHER: dict[str, Callable[[Client], dict[str, Any]]] = {
     "usage": lambda client: {"bucket_usage": _bucket_usage(client)},
     "tiers": lambda client: {"tiers": _tiers(client)},
     "buckets": lambda client: {"buckets": sorted(BUCKET.names(client))},
+    "optional_apis": lambda client: {"optional_apis": optional_apis.count(client.metrics())},
 }
 SPEC: dict[str, dict[str, Any]] = {
     "gather": {"type": "list", "elements": "str", "choices": list(GATHER), "default": ["cluster"]}

@@ -13,6 +13,7 @@ from typing import Any
 
 import yaml
 
+from ansible_collections.oracle1.minio.plugins.module_utils._common import optional_apis
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 from ansible_collections.oracle1.minio.plugins.module_utils._common.envfile import is_secret
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import running_servers
@@ -96,6 +97,7 @@ def adoption(
     hosts: Sequence[str],
     hostvars: Mapping[str, Mapping[str, Any]] | None = None,
     manifest: Mapping[str, Any] | None = None,
+    requests: Mapping[str, int] | None = None,
 ) -> dict[str, Any]:
     """Build the inventory data for an existing cluster.
 
@@ -103,6 +105,7 @@ def adoption(
     hosts: addresses of the new hosts, in node order. If empty, the cluster is adopted in place.
     hostvars: Ansible's variables of the machines.
     manifest: the cluster's exported manifest, once it has been read.
+    requests: its requests to the APIs that the default build has switched off.
 
     Returns only `problems` if the cluster cannot be adopted. Otherwise also:
     - `nodes` in the cluster's drive order, with `name`, `address` and `source` (minio_move_from)
@@ -149,6 +152,7 @@ def adoption(
         "live_only": live_only,
         "manifest": queues.without_moved(manifest),
         "notices": notices(manifest, first["root_user"])
+        + optional_apis.notices(requests or {})
         + [f"the flag {flag} is left out: {why}" for flag, why in flags.items()],
         "machines": {
             machine: {

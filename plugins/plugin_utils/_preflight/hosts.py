@@ -52,6 +52,8 @@ RUN_OPTIONS: dict[str, Any] = {
     "encryption": encryption.wanted({}),
     "release": "",
     "releases": [],
+    # The optional APIs that the release will serve.
+    "optional_apis": [],
     "allow_downgrade": False,
     "renamed": {},
     # The hosts that a drill is about to install.

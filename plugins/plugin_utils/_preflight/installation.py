@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
+from ansible_collections.oracle1.minio.plugins.module_utils._common import optional_apis
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 from ansible_collections.oracle1.minio.plugins.module_utils._release.patches import upstream
 
@@ -130,6 +133,12 @@ def check_release(cluster: Cluster, found: Findings) -> None:
     )
 
 
+def check_optional_apis(cluster: Cluster, found: Findings) -> None:
+    """Warn about requests that get 501, or will after this run."""
+    counts = sum((Counter(facts["optional_apis"]) for facts in cluster.nodes.values()), Counter())
+    found.warnings += optional_apis.notices(counts, cluster.options["optional_apis"])
+
+
 CHECKS: tuple[Check, ...] = (
     check_stopped,
     check_drill,
@@ -137,4 +146,5 @@ CHECKS: tuple[Check, ...] = (
     check_master_secret,
     check_changed_defaults,
     check_release,
+    check_optional_apis,
 )

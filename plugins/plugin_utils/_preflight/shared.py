@@ -37,6 +37,7 @@ READERS: dict[str, tuple[str, ...]] = {
             "minio_server_pools",
             "minio_server_parity",
             "minio_server_settings",
+            "minio_server_optional_apis",
             "minio_server_encryption",
             "minio_server_encryption_key",
             "minio_server_manage_hosts_file",

@@ -59,6 +59,9 @@ minio_server_parity: null
 # Additional MINIO_* environment variables. They must be the same on all nodes.
 minio_server_settings: {}
 
+# The rarely used APIs to serve: `select` (S3 Select), `fanout` (fan-out uploads) and `zip` (ZIP browsing). The others get 501.
+minio_server_optional_apis: []
+
 # Encryption at rest: `buckets` (accounts, settings, and objects only where the manifest enables it), `all` (also every new object) or `none`.
 # It cannot be turned off again, so a cluster that was installed without it must set this variable (docs/encryption.md).
 minio_server_encryption: buckets

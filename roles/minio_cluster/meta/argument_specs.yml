@@ -154,6 +154,15 @@ argument_specs:
         description: Additional C(MINIO_*) environment variables. They must be the same on all nodes. Booleans become V(on) and V(off).
         type: dict
         default: {}
+      minio_server_optional_apis:
+        description:
+          - "The rarely used APIs to serve: V(select) (S3 Select), V(fanout) (fan-out uploads) and V(zip) (ZIP browsing). The others get 501."
+          - Only the default build reads this. Other builds serve all three.
+        type: list
+        elements: str
+        choices: [select, fanout, zip]
+        default: []
+        version_added: 3.0.0
       minio_server_encryption:
         description:
           - Encryption at rest. V(buckets) encrypts accounts and settings, and objects only in buckets with C(encryption) in the manifest, or when a

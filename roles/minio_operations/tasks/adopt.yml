@@ -36,6 +36,7 @@
   block:
     - name: adopt | Read the cluster's release
       oracle1.minio.cluster_info:
+        gather: [cluster, optional_apis]
       register: __minio_adopt_state
 
     - name: adopt | Reject a cluster that is newer than minio_release

@@ -17,6 +17,7 @@
     reached: "{{ __minio_preflight_peers.probes }}"
     shared_address: "{{ __minio_preflight_address if __minio_is_balancer else '' }}"
     packages: "{{ ['certbot'] if __minio_is_balancer and minio_lb_acme_names and ansible_facts.os_family == 'RedHat' else [] }}"
+    metrics_scheme: "{{ __minio_scheme if __minio_is_server else '' }}"
     resolve_timeout: 2
   environment: "{{ __minio_proxy }}"
   become: true

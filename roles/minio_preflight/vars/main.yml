@@ -87,6 +87,8 @@ __minio_preflight_options:
   replaced_drives: "{{ __minio_preflight_replaced_drives | default([]) }}"
   encryption: "{{ __minio_preflight_variables.encryption }}"
   release: "{{ minio_release }}"
+  # Only the current patches switch any off.
+  optional_apis: "{{ minio_server_optional_apis if 'all' in minio_release_corrections and '.oracle1.' in __minio_release else ['select', 'fanout', 'zip'] }}"
   # The known MinIO releases, for the checks that reject a downgrade or a switch to another distribution. migrate_to_silo.yml
   # turns those checks off with an empty list.
   releases: "{{ [] if __minio_upgrade_migrate | default(false) else __minio_release_entries }}"

@@ -22,12 +22,13 @@ from tests.server.regression.test_policies import ARN, add_policy, document
 from tests.server.regression.ways import ADMIN, WAYS, Write
 from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
+from tests.support.nodes import OPTIONAL_APIS
 from tests.support.replicas import link_sites, other_site
 from tests.support.s3 import TAGS, VERSIONING, must
 from tests.support.waiting import eventually, until
 
 pytestmark = pytest.mark.nightly
-ONE = {"count": 1, "drives": 2, "fails_on": "1.5.0"}
+ONE = {"count": 1, "drives": 2, "fails_on": "1.5.0", "environment": OPTIONAL_APIS}
 USER = ("app", SECRET)
 FORCE = {"x-minio-force-delete": "true"}
 ADMINISTRATION = {"x-oracle1-administration": "true"}
@@ -191,7 +192,7 @@ def test_actions_and_conditions_mean_what_they_mean_on_aws(nodes):
     deny(nodes, bucket, "s3:PutObject", "/kept/*")
     for folder, expected in (("free", 200), ("kept", 403)):
         entries = {"x-minio-fanout-list": json.dumps({"key": f"{folder}/a"})}
-        assert post(nodes, bucket, "free/form", entries) == expected
+        assert post(nodes, bucket, "${filename}", entries) == expected
 
 
 @fixed_by("deny-binds-everybody", **ONE)

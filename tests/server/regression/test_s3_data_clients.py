@@ -15,7 +15,7 @@ from tests.server.regression.test_integrity_accounts import SECRET, add_user, at
 from tests.server.regression.test_integrity_lifecycle import EXPIRE, LATER, set_rule
 from tests.server.regression.test_policies import ARN, add_policy, document
 from tests.support.integrity import fixed_by
-from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.nodes import NO_SCANNER, OPTIONAL_APIS, Nodes
 from tests.support.s3 import must
 
 pytestmark = pytest.mark.nightly
@@ -136,7 +136,7 @@ def test_expired_key_can_be_created_again_once(nodes: Nodes) -> None:
     assert nodes.get(3, f"{bucket}/key").body == b"new"
 
 
-@fixed_by("select-quoted-lines", fails_on="1.3.0")
+@fixed_by("select-quoted-lines", fails_on="1.3.0", count=1, drives=2, environment=OPTIONAL_APIS)
 def test_select_keeps_line_breaks_inside_quotes(nodes: Nodes) -> None:
     rows = [[str(n), f'one, "two"\n#three "\n",{n}', "x" * (n % 7)] for n in range(20_000)]
     bucket, text = nodes.bucket(), io.StringIO()

@@ -200,6 +200,7 @@ def facts(host: str, drives: int) -> dict[str, t.Any]:
         if host in NODES
         else [],
         "lost_at_boot": [],
+        "optional_apis": {},
         "silent": [],
         "hidden_client": "",
         "firewalld": False,

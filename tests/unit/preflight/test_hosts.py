@@ -771,6 +771,18 @@ def test_preflight_output_shows_the_state_of_each_drive(change, word):
     assert row.endswith(word)
 
 
+def test_requests_to_an_api_that_is_off_get_a_warning_with_the_line_to_write():
+    def change(cluster, enabled=("zip",)):
+        cluster.facts["minio1"]["optional_apis"] = {"select": 2, "zip": 1}
+        cluster.facts["minio3"]["optional_apis"] = {"select": 5}
+        cluster.options["optional_apis"] = enabled
+
+    (warning,) = check_hosts(change)["warnings"]
+    assert "S3 Select" in warning and ": 7)" in warning
+    assert warning.endswith("set minio_server_optional_apis: [select, zip]")
+    assert check_hosts(lambda cluster: change(cluster, ["select", "zip"]))["warnings"] == []
+
+
 def test_variables_whose_defaults_changed_must_be_set_to_upgrade_from_release_0_1_0():
     def change(cluster, former=True):
         cluster.facts["minio2"]["former"] = former

@@ -249,6 +249,11 @@ def test_import_names_each_dropped_flag_of_any_server():
     assert "--sftp is left out: this collection serves neither FTP nor SFTP" in found["notices"][1]
 
 
+def test_import_names_the_clients_of_an_api_that_will_be_off():
+    found = adoption({"old": cluster(lambda _servers: None)}, HOSTS, VARS, None, {"select": 3})
+    assert found["notices"][1].endswith("set minio_server_optional_apis: [select]")
+
+
 def test_stored_queue_moves_unless_the_name_of_its_target_fits_no_variable():
     def adopted(name):
         entry = {"name": name, "settings": {"enable": "on", "queue_dir": "/home/events"}}

@@ -100,6 +100,7 @@ __minio_server_own:
   ORACLE1_CHANGE_LOG_MIB: "{{ minio_server_change_log_mib | int }}"
   # Without the default, so that a cluster on a pinned build needs no restart for it.
   ORACLE1_SET_ASIDE_DAYS: "{{ none if minio_server_set_aside_days | int == 7 else minio_server_set_aside_days | int }}"
+  ORACLE1_OPTIONAL_APIS: "{{ minio_server_optional_apis | sort | join(',') or none }}"
   MINIO_KMS_SECRET_KEY_FILE: "{{ __minio_server_key_file if __minio_server_has_key else none }}"
   MINIO_KMS_AUTO_ENCRYPTION: >-
     {{ 'on' if minio_server_encryption == 'all' and 'MINIO_KMS_AUTO_ENCRYPTION' not in minio_server_settings else none }}
