@@ -23,11 +23,11 @@ import requests
 from tests.server.regression.background.driver import crc32
 from tests.server.regression.test_integrity_accounts import SECRET, add_user, attach
 from tests.server.regression.test_policies import add_policy, document
-from tests.server.regression.ways import ADMIN, JOB_FAILED, WAYS, Write
+from tests.server.regression.ways import ADMIN, ALL_WAYS, JOB_FAILED, Write
 from tests.support import ROOT
 from tests.support.drives import mounted
 from tests.support.integrity import fixed_by
-from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.nodes import NO_SCANNER, OPTIONAL_APIS, Nodes
 from tests.support.replicas import other_site, replicate
 from tests.support.s3 import LEGAL_HOLD, TAGS, must, receive
 from tests.support.waiting import eventually, until
@@ -35,7 +35,12 @@ from tests.support.webhook import NOTIFICATION_TARGET, Receiver
 
 pytestmark = pytest.mark.nightly
 KMS = {"MINIO_KMS_SECRET_KEY": f"key:{'A' * 43}="}
-ONE = {"count": 1, "drives": 3, "fails_on": "1.4.0", "environment": NO_SCANNER | KMS}
+ONE = {
+    "count": 1,
+    "drives": 3,
+    "fails_on": "1.4.0",
+    "environment": NO_SCANNER | KMS | OPTIONAL_APIS,
+}
 POOLS = ONE | {"standalone": ["old", "new"]}
 OLD, NEW = b"old bytes " * 30_000, b"other data " * 40_000
 LOCK = {
@@ -58,7 +63,7 @@ MOVES = {
 def prepared(nodes, bucket, body=OLD, **headers):
     """Return a Write for each way, to an existing key with the way's name."""
     sources, writes = nodes.bucket(versioned=True), {}
-    for name in WAYS:
+    for name in ALL_WAYS:
         version = must(nodes.put(1, f"{bucket}/{name}.bin", body, **headers)).version
         aimed = version if "x_amz_object_lock_mode" in headers else ""
         writes[name] = Write(nodes, bucket, f"{name}.bin", NEW, sources, aimed)
@@ -66,11 +71,12 @@ def prepared(nodes, bucket, body=OLD, **headers):
 
 
 def outcomes(writes):
-    return {name: WAYS[name](write) for name, write in writes.items()}
+    return {name: ALL_WAYS[name](write) for name, write in writes.items()}
 
 
 def refused(status):
-    return {name: JOB_FAILED if "batch" in name else status for name in WAYS}
+    """A job and a fan-out report the failure of an object in their own way."""
+    return {name: JOB_FAILED if "batch" in name else status for name in ALL_WAYS} | {"fan_out": 400}
 
 
 def written(name):
@@ -92,9 +98,9 @@ def test_locked_version_keeps_its_bytes(nodes: Nodes) -> None:
         name: nodes.get(1, write.path, versionId=write.version).body == OLD
         for name, write in writes.items()
     }
-    assert kept == dict.fromkeys(WAYS, True)
+    assert kept == dict.fromkeys(ALL_WAYS, True)
     # A form cannot name a version, so it adds one.
-    assert statuses == refused(400) | {"post_form": 200}
+    assert statuses == refused(400) | {"post_form": 200, "fan_out": 200}
 
 
 def fill(drive, is_full=True):
@@ -132,11 +138,11 @@ def test_data_goes_to_a_pool_with_room_or_gets_507(nodes: Nodes) -> None:
         stuck = nodes.begin_upload(1, first["multipart"].path)
         fill(nodes.drive(1, 3, 2), is_full=False)
         fill(nodes.drive(1, 3, 1))
-        assert outcomes(first) == dict.fromkeys(WAYS, 200)
+        assert outcomes(first) == dict.fromkeys(ALL_WAYS, 200)
         found = {name: shards(nodes, write.path, 2) for name, write in first.items()}
-        assert found == dict.fromkeys(WAYS, 3)
+        assert found == dict.fromkeys(ALL_WAYS, 3)
         fill(nodes.drive(1, 3, 1))  # The second batch job has replaced its source.
-        assert all(nodes.get(1, first[name].path).body == written(name) for name in WAYS)
+        assert all(nodes.get(1, first[name].path).body == written(name) for name in ALL_WAYS)
         assert nodes.put(1, deleted, NEW).status == 200 and shards(nodes, deleted, 2) == 3
         assert nodes.upload_part(1, first["multipart"].path, stuck, 1, NEW).status == 507
 
@@ -172,8 +178,8 @@ def test_etag_size_and_checksum_belong_to_the_bytes_beside_another_writer(nodes:
             headers = {"If-Match": write.old_etag, "x-amz-checksum-crc32": crc32(rival)}
             slow.append(nodes.send(1, "PUT", write.path, None, headers, rival, only=1))
         time.sleep(1)
-        with ThreadPoolExecutor(len(WAYS)) as threads:
-            running = [threads.submit(WAYS[name], write) for name, write in writes.items()]
+        with ThreadPoolExecutor(len(ALL_WAYS)) as threads:
+            running = [threads.submit(ALL_WAYS[name], write) for name, write in writes.items()]
             time.sleep(2)
             for link in slow:
                 link.sendall(rival[1:])
@@ -204,8 +210,8 @@ def test_account_that_may_only_read_changes_nothing(nodes: Nodes) -> None:
     attach(nodes, "readonly,jobs", "reader")
     for write in writes.values():
         write.keys = "reader", SECRET
-    assert outcomes(writes) == dict.fromkeys(WAYS, 403)
-    assert len(nodes.get(1, bucket, versions="").all("Key")) == len(WAYS)
+    assert outcomes(writes) == dict.fromkeys(ALL_WAYS, 403)
+    assert len(nodes.get(1, bucket, versions="").all("Key")) == len(ALL_WAYS)
 
 
 @fixed_by("rules-for-every-write", **ONE)
@@ -213,7 +219,7 @@ def test_write_above_the_quota_adds_no_version(nodes: Nodes) -> None:
     writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
     nodes.mc(1, "quota", "set", f"s3{bucket}", "--size", "100KB")
     assert outcomes(writes) == refused(400)
-    assert len(nodes.get(1, bucket, versions="").all("Key")) == len(WAYS)
+    assert len(nodes.get(1, bucket, versions="").all("Key")) == len(ALL_WAYS)
 
 
 @pytest.mark.parametrize("kind", [["sse-s3"], ["sse-kms", "key"]], ids=lambda kind: kind[0])
@@ -221,7 +227,7 @@ def test_write_above_the_quota_adds_no_version(nodes: Nodes) -> None:
 def test_default_encryption_applies(nodes: Nodes, kind: list[str]) -> None:
     writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
     nodes.mc(1, "encrypt", "set", *kind, f"s3{bucket}")
-    assert outcomes(writes) == dict.fromkeys(WAYS, 200)
+    assert outcomes(writes) == dict.fromkeys(ALL_WAYS, 200)
     found = {}
     for name, write in writes.items():
         got = nodes.get(1, write.path)
@@ -231,8 +237,8 @@ def test_default_encryption_applies(nodes: Nodes, kind: list[str]) -> None:
             "x-amz-server-side-encryption" in got.headers,
             written(name)[:100] not in newest.read_bytes(),
         )
-    assert found == dict.fromkeys(WAYS, (True, True, True))
-    pulled = [writes[name] for name in WAYS if "batch" in name]
+    assert found == dict.fromkeys(ALL_WAYS, (True, True, True))
+    pulled = [writes[name] for name in ALL_WAYS if "batch" in name]
     assert all(nodes.get(1, one.path).etag == nodes.get(1, one.source).etag for one in pulled)
     assert set(nodes.list(1, bucket, prefix="batch").all("Size")) == {str(len(NEW))}
 
@@ -244,7 +250,7 @@ def test_event_is_sent(nodes: Nodes) -> None:
     nodes.restart()
     writes = prepared(nodes, bucket := nodes.bucket(versioned=True))
     nodes.mc(1, "event", "add", f"s3{bucket}", NOTIFICATION_TARGET, "--event=put")
-    assert outcomes(writes) == dict.fromkeys(WAYS, 200)
+    assert outcomes(writes) == dict.fromkeys(ALL_WAYS, 200)
     # The source has sent the event of a replica.
     paths = {write.path for name, write in writes.items() if name != "replication"}
     eventually(lambda: receiver.objects() == paths, 15)
@@ -256,9 +262,9 @@ def test_batch_job_can_be_repeated_into_a_bucket_with_locks(nodes: Nodes) -> Non
     writes = prepared(nodes, nodes.bucket(locked=True))
     for name in ("batch_job", "batch_job_in_parts"):
         write = writes[name]
-        assert WAYS[name](write) == 200
+        assert ALL_WAYS[name](write) == 200
         must(nodes.set(1, write.path, "legal-hold", LEGAL_HOLD))
-        assert WAYS["batch_job"](write) == 200
+        assert ALL_WAYS["batch_job"](write) == 200
         assert nodes.get(1, write.path).headers["x-amz-object-lock-legal-hold"] == "ON"
 
 
@@ -266,13 +272,13 @@ def test_batch_job_can_be_repeated_into_a_bucket_with_locks(nodes: Nodes) -> Non
 def test_default_retention_applies(nodes: Nodes) -> None:
     writes = prepared(nodes, bucket := nodes.bucket(locked=True))
     nodes.mc(1, "retention", "set", "--default", "governance", "1d", f"s3{bucket}")
-    assert outcomes(writes) == dict.fromkeys(WAYS, 200)
+    assert outcomes(writes) == dict.fromkeys(ALL_WAYS, 200)
     modes = {
         name: nodes.get(1, write.path).headers.get("x-amz-object-lock-mode")
         for name, write in writes.items()
     }
     # A replica has the retention of its source.
-    assert modes == dict.fromkeys(WAYS, "GOVERNANCE") | {"replication": None}
+    assert modes == dict.fromkeys(ALL_WAYS, "GOVERNANCE") | {"replication": None}
 
 
 @fixed_by("rules-for-every-write", **ONE)
@@ -290,7 +296,7 @@ def test_pulled_object_stays_encrypted(nodes: Nodes) -> None:
     write = prepared(nodes, nodes.bucket(versioned=True))["batch_job"]
     must(nodes.delete(1, write.source, versionId=nodes.get(1, write.source).version))
     must(nodes.put(1, write.source, NEW, x_amz_server_side_encryption="AES256"))
-    assert WAYS["batch_job"](write) == 200
+    assert ALL_WAYS["batch_job"](write) == 200
     assert nodes.get(1, write.path).body == NEW
     assert not any(
         NEW[:100] in part.read_bytes() for part in nodes.file(1, write.path).glob("*/part.1")

@@ -4,14 +4,28 @@
 package cmd
 
 import (
+	"context"
+	"maps"
 	"net/http"
+	"strings"
 
 	"github.com/minio/minio/internal/auth"
+	"github.com/minio/minio/internal/config/storageclass"
+	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
 )
 
 // mayRunBatchJob says whether the caller could do to the local objects what the job does.
 func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest) bool {
+	// The headers and the query of this request say nothing about the objects.
+	r = r.Clone(context.Background())
+	r.URL.RawQuery, r.Form = "", nil
+	maps.DeleteFunc(r.Header, func(name string, _ []string) bool {
+		return strings.HasPrefix(name, "X-Amz-") && name != xhttp.AmzContentSha256
+	})
+	by := newWriter(r, cred, cred.AccessKey == globalActiveCred.AccessKey)
+	values := by.conditions(r.Header)
+
 	allowed := true
 	require := func(bucket string, prefixes []string, actions ...policy.Action) {
 		if len(prefixes) == 0 {
@@ -19,10 +33,9 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 		}
 		for _, prefix := range prefixes {
 			for _, action := range actions {
-				allowed = allowed && globalIAMSys.IsAllowed(policy.Args{
-					AccountName: cred.AccessKey, Groups: cred.Groups, Claims: cred.Claims, IsOwner: cred.AccessKey == globalActiveCred.AccessKey,
-					Action: action, BucketName: bucket, ObjectName: prefix + "*", Below: true, ConditionValues: getConditionValues(r, "", cred),
-				})
+				args := by.args(action, bucket, prefix+"*", values)
+				args.Below = true
+				allowed = allowed && by.may(args)
 			}
 		}
 	}
@@ -33,9 +46,67 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 		require(rotate.Bucket, []string{rotate.Prefix}, policy.PutObjectAction)
 	}
 	if copying := job.Replicate; copying != nil && copying.RemoteToLocal() {
-		require(copying.Target.Bucket, []string{pathJoin(copying.Target.Prefix, SlashSeparator)}, policy.PutObjectAction)
+		require(copying.Target.Bucket, copying.pulledPrefixes(), policy.PutObjectAction)
+		// An administrator of buckets restores objects as they were, and could change the bucket's policy anyway.
+		if !by.may(by.args(policy.ImportBucketMetadataAction, "", "", values)) {
+			copying.starter = &writer{by.cred, by.owner, func(brought http.Header) map[string][]string {
+				maps.Copy(brought, r.Header)
+				return by.conditions(brought)
+			}}
+		}
 	} else if copying != nil {
 		require(copying.Source.Bucket, copying.Source.Prefix, policy.GetObjectAction)
 	}
 	return allowed
+}
+
+// pulledPrefixes returns the local prefixes below which a job writes.
+func (r *BatchJobReplicateV1) pulledPrefixes() []string {
+	folder := ""
+	if r.Target.Prefix != "" {
+		folder = strings.TrimLeft(pathJoin(r.Target.Prefix, SlashSeparator), SlashSeparator)
+	}
+	if len(r.Source.Prefix) == 0 {
+		return []string{folder}
+	}
+	prefixes := make([]string, len(r.Source.Prefix))
+	for i, prefix := range r.Source.Prefix {
+		prefixes[i] = folder + strings.TrimLeft(prefix, SlashSeparator)
+	}
+	return prefixes
+}
+
+// checkPulledKey fails for a key that the start of the job has not checked. The source can list whatever it likes.
+func (r *BatchJobReplicateV1) checkPulledKey(key string) error {
+	for _, prefix := range r.pulledPrefixes() {
+		if strings.HasPrefix(strings.TrimLeft(key, SlashSeparator), prefix) {
+			return nil
+		}
+	}
+	return PrefixAccessDenied{Bucket: r.Target.Bucket, Object: key}
+}
+
+// authorizePull checks what the start of a job cannot know: the tags, the storage class and the lock of a pulled object.
+func (r *BatchJobReplicateV1) authorizePull(key string, meta map[string]string) error {
+	// The source must not describe how this cluster stores the object.
+	maps.DeleteFunc(meta, func(name, _ string) bool { return stringsHasPrefixFold(name, ReservedMetadataPrefixLower) })
+	if r.starter == nil {
+		return nil
+	}
+	write := objectWrite{bucket: r.Target.Bucket, key: key, header: http.Header{}, meta: map[string]string{}}
+	brought := http.Header{}
+	for name, value := range meta {
+		brought.Set(name, value)
+		if equals(name, xhttp.AmzStorageClass) && value == storageclass.RRS {
+			write.meta[xhttp.AmzStorageClass] = value
+		}
+	}
+	if tags := meta[xhttp.AmzObjectTagging]; tags != "" {
+		write.meta[xhttp.AmzObjectTagging] = tags
+	}
+	carryLock(write.header, brought, write.bucket)
+	if len(write.header)+len(write.meta) > 0 && authorizeWrite(*r.starter, write) != ErrNone {
+		return PrefixAccessDenied{Bucket: write.bucket, Object: key}
+	}
+	return nil
 }

@@ -32,6 +32,8 @@ func selfCopyReusesData(src ObjectInfo, srcOpts, dstOpts ObjectOptions, compress
 
 // dropStorageState removes the metadata that says where the source of a copy has its data.
 func dropStorageState(src ObjectInfo) {
+	delete(src.UserDefined, archiveInfoMetadataKey) // The index of a ZIP file has the encryption of its source. A read rebuilds it.
+	delete(src.UserDefined, archiveTypeMetadataKey)
 	delete(src.UserDefined, xhttp.AmzRestore)
 	delete(src.UserDefined, xhttp.AmzRestoreExpiryDays)
 	delete(src.UserDefined, xhttp.AmzRestoreRequestDate)

@@ -45,6 +45,7 @@ var settingsActions = func() map[policy.Action]policy.Action {
 // onVersion has AWS's names for the actions on a named version.
 var onVersion = map[policy.Action]policy.Action{
 	policy.GetObjectAction:           policy.GetObjectVersionAction,
+	policy.GetObjectVersionAction:    policy.GetObjectAction, // GetObjectAttributes asks by that name.
 	policy.GetObjectTaggingAction:    policy.GetObjectVersionTaggingAction,
 	policy.PutObjectTaggingAction:    policy.PutObjectVersionTaggingAction,
 	policy.DeleteObjectTaggingAction: policy.DeleteObjectVersionTaggingAction,
@@ -186,8 +187,6 @@ func deniesAction(one *policy.BPStatement, args policy.Args) bool {
 	case other != "":
 	case args.Action == policy.HeadBucketAction:
 		other = policy.ListBucketAction
-	case args.Action == policy.GetObjectVersionAction:
-		other = policy.GetObjectAction
 	case args.Action == policy.PutObjectAction && len(args.ConditionValues["RequestObjectTagKeys"]) > 0:
 		other = policy.PutObjectTaggingAction
 	default:

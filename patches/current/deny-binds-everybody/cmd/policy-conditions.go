@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/tags"
 	"github.com/minio/minio/internal/amztime"
 	"github.com/minio/minio/internal/auth"
@@ -69,18 +68,6 @@ func conditionsOfForm(r *http.Request, form http.Header, cred auth.Credentials) 
 		values["signatureAge"] = []string{strconv.FormatInt(time.Since(signed).Milliseconds(), 10)}
 	}
 	return values
-}
-
-// mayFanOut checks each key that a form writes. The form's own key is none of them.
-func mayFanOut(r *http.Request, form http.Header, cred auth.Credentials, bucket string, entries []minio.PutObjectFanOutEntry) bool {
-	args := argsOf(r, cred, cred.AccessKey == globalActiveCred.AccessKey, policy.PutObjectFanOutAction, bucket, "")
-	args.Also, args.ConditionValues = policy.PutObjectAction, conditionsOfForm(r, form, cred)
-	for _, entry := range entries {
-		if args.ObjectName = entry.Key; !IsValidObjectName(entry.Key) || !globalIAMSys.IsAllowed(args) {
-			return false
-		}
-	}
-	return true
 }
 
 // checkEnforceable rejects a new bucket policy that would not work as on AWS.

@@ -33,7 +33,7 @@ func (r *BatchJobReplicateV1) pullKey(ctx context.Context, api ObjectLayer, sour
 	}
 	stored, blocked := storedVersions(ctx, api, r.Target.Bucket, key)
 	// Below a prefix, "/a" and "b/../a" would become "a".
-	blocked = cmp.Or(checkPutObjectArgs(ctx, r.Target.Bucket, listed[0].Name), checkNewKey(r.Target.Bucket, key, ObjectOptions{}), blocked)
+	blocked = cmp.Or(checkPutObjectArgs(ctx, r.Target.Bucket, listed[0].Name), checkNewKey(r.Target.Bucket, key, ObjectOptions{}), r.checkPulledKey(key), blocked)
 	separateTimes(listed, stored)
 	for _, version := range listed {
 		err := blocked

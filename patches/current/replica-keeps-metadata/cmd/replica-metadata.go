@@ -17,7 +17,6 @@ import (
 	"github.com/minio/minio/internal/event"
 	"github.com/minio/minio/internal/handlers"
 	xhttp "github.com/minio/minio/internal/http"
-	"github.com/minio/pkg/v3/policy"
 )
 
 var errReplicationOvertaken = errors.New("the version has changed since it was queued")
@@ -124,9 +123,11 @@ func parseReplicaUpdate(ctx context.Context, r *http.Request, store ObjectLayer,
 	if _, err := tags.ParseObjectTags(u.tags); err != nil {
 		return u, ErrInvalidRequest
 	}
-	mayRetain := isPutActionAllowed(ctx, getRequestAuthType(r), bucket, object, r, policy.PutObjectRetentionAction)
-	mayHold := isPutActionAllowed(ctx, getRequestAuthType(r), bucket, object, r, policy.PutObjectLegalHoldAction)
-	mode, until, hold, code := checkPutObjectLockAllowed(ctx, r, bucket, object, store.GetObjectInfo, mayRetain, mayHold)
+	meta := map[string]string{xhttp.AmzObjectTagging: u.tags, xhttp.AmzStorageClass: r.Header.Get(xhttp.AmzStorageClass)}
+	if code = authorizeUpload(ctx, r, r.Header, bucket, object, meta); code != ErrNone {
+		return u, code
+	}
+	mode, until, hold, code := checkPutObjectLockAllowed(ctx, r, bucket, object, store.GetObjectInfo)
 	u.retention = objectlock.ObjectRetention{Mode: mode, RetainUntilDate: until}
 	u.hold, u.holdAt = hold.Status, sent(xhttp.MinIOSourceObjectLegalHoldTimestamp)
 	// A cleared retention arrives as empty headers. Without them, the source may have lost its own.
