@@ -127,7 +127,10 @@ options:
         description: Only objects with fewer bytes than this.
         type: int
       expire_days:
-        description: Days after which an object expires.
+        description:
+          - Days after which an object expires. To keep objects forever, leave the rule out.
+          - All options with days accept at most V(106750), because MinIO's own builds can take more
+            for a day in the past.
         type: int
       expire_date:
         description: Date on which objects expire, at midnight UTC, such as V(2030-01-31).

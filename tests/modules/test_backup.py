@@ -267,6 +267,29 @@ def test_restore_brings_no_expiry_between_a_rebuild_and_its_failback(settings, r
 
 
 @pytest.mark.nightly
+def test_restored_rule_of_999999_days_deletes_nothing_and_is_named(
+    original, settings, recipient, tmp_path
+):
+    rule = {"ID": "keep", "Status": "Enabled", "Filter": {}, "Expiration": {"Days": 999999}}
+    s3 = original.boto3()
+    s3.create_bucket(Bucket="archive")
+    s3.put_bucket_lifecycle_configuration(
+        Bucket="archive", LifecycleConfiguration={"Rules": [rule]}
+    )
+    done = save(settings)
+    s3.delete_bucket(Bucket="archive")
+    assert done.returncode == 0, done.stderr
+    desired = {**opening(recipient, archive=str(archive(settings))), "overwrite": True}
+    with running(tmp_path / "site") as site:
+        s3 = site.boto3()
+        s3.create_bucket(Bucket="archive")
+        s3.put_object(Bucket="archive", Key="key", Body=b"x")
+        result = runner(site)("restore", desired)
+        assert result["restore"]["problems"] == []
+        assert "expire_days is 999999" in str(result["warnings"])
+        assert 'rule-id="keep"' in s3.get_object(Bucket="archive", Key="key")["Expiration"]
+
+
 def test_restore_reports_cors_rules_that_an_unpatched_server_cannot_store(
     settings, recipient, tmp_path
 ):

@@ -147,3 +147,4 @@ def test_prometheus_token_module_reports_an_unwritable_path_and_invalid_options(
         "renew_before_days must be at least 0"
         in token(ACCESS_KEY, SECRET_KEY, valid_days=3, renew_before_days=3)["msg"]
     )
+    assert "use at most 999999" in token(ACCESS_KEY, SECRET_KEY, valid_days=2**62)["msg"]

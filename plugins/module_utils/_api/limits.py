@@ -42,6 +42,9 @@ class Limit:
 _AUTH, _MADMIN = "internal/auth/credentials.go", "madmin-go, user-commands.go"
 _TAGS, _STORED = "minio-go, pkg/tags/tags.go", "cmd/xl-storage.go"
 
+# The server holds counts, sizes and nanoseconds in 64 bits with a sign.
+LARGEST = 2**63 - 1
+
 # -- identities ------------------------------------------------------------------------------------
 
 POLICY = Limit("a policy", "bytes", 0, 20 * 1024, "cmd/bucket-policy-handlers.go")
@@ -78,6 +81,8 @@ CORS_SIZE = Limit("the CORS configuration as XML", "bytes", 0, 64 * 1024, "cmd/b
 EXCLUDED = Limit(
     "versioning_excluded_prefixes", "items", 0, 10, "internal/bucket/versioning/versioning.go"
 )
+# From one day more, a time.Duration overflows in lifecycle.go without the patch checked-numbers.
+LIFECYCLE_DAYS = 106750
 RETENTION = {
     "days": Limit("a retention period", "days", 1, 36500, "internal/bucket/object/lock/lock.go"),
     "years": Limit("a retention period", "years", 1, 100, "internal/bucket/object/lock/lock.go"),

@@ -60,6 +60,11 @@ def size(value: Any) -> int:
             f"{value} is not a whole number of bytes: remove the point, or add a unit, "
             f"such as {value}GiB"
         )
+    if count > limits.LARGEST:
+        raise NotPossible(
+            f"{value} is more than the server can count: use less than 8192PiB, or leave the "
+            "option out"
+        )
     return int(count)
 
 
@@ -82,7 +87,7 @@ def nanoseconds(value: Any) -> int:
             "ms, such as 7d10h"
         )
     count = int(sum(decimal(number) * _SPANS[unit] for number, unit in re.findall(_SPAN, written)))
-    if count >= 2**63:
+    if count > limits.LARGEST:
         raise NotPossible(f"{written} is longer than the server's limit: use at most 290 years")
     return count
 

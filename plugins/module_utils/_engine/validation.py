@@ -18,6 +18,7 @@ from typing import Any, Callable
 from ansible.module_utils.common.validation import check_type_dict
 
 from .._api.errors import NotPossible
+from .._api.limits import LARGEST
 from .canonical import Digits, located, only_keys, words
 from .documents import from_json
 from .resource import Resource
@@ -170,6 +171,11 @@ def _count(value: Any) -> Any:
     """Reject a number that has two readings: 1.000 is also a thousand, and 0365 is also 245."""
     written = str(value).strip()
     if isinstance(value, (int, str)) and re.fullmatch("[-+]?(0|[1-9][0-9]*)", written):
+        if abs(int(written[:40])) > LARGEST:
+            raise NotPossible(
+                f"{written[:40]} is more than the server can count: use a smaller number, or "
+                "leave the option out"
+            )
         return value
     if isinstance(value, float):
         raise NotPossible(

@@ -26,7 +26,7 @@ from .._api.errors import NotPossible, Problem
 from .._engine.action import Step
 from .._manifest.drill import sends
 from .._manifest.snapshot import unpack
-from .._resources.bucket import cors, rebuilt
+from .._resources.bucket import cors, lifecycle, rebuilt
 from .._resources.bucket.facets import FACETS
 from .._resources.bucket.rules import elements
 from . import iam_import
@@ -311,7 +311,17 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
         waits = any(one.endswith(RESTART) or " notification: " in one for one in problems)
         return True, {**value, "problems": problems, "restart_needed": waits}
 
-    return Step(True, value, act, warnings=archive.warnings)
+    return Step(True, value, act, warnings=(*archive.warnings, *_overflows(buckets)))
+
+
+def _overflows(buckets: Mapping[str, Mapping[str, bytes]]) -> list[str]:
+    """Name the backup's lifecycle rules that are safe only on the default build."""
+    return [
+        f"bucket {name}, lifecycle rule {rule['id']!r}: {problem}"
+        for name, files in buckets.items()
+        for rule in lifecycle.decode(files.get("lifecycle.xml"))
+        if (problem := lifecycle.overflow(rule))
+    ]
 
 
 def _configuration(client: Client, archive: Archive) -> list[str]:

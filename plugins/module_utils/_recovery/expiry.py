@@ -66,5 +66,6 @@ def _selects(rule: Element, version: Version, holder: Bucket) -> bool:
 
 
 def _ago(days: int, time: str = "") -> str:
+    """Count back to the year 1 at most. A stored rule can have any number of days."""
     now = datetime.fromisoformat(time[:23]) if time else datetime.now(timezone.utc)
-    return (now - timedelta(days)).isoformat()
+    return (now - timedelta(min(days, now.toordinal() - 1))).isoformat()

@@ -89,7 +89,10 @@ RULES = (
     between(r"minio_prometheus_repeat_interval", 60),
     between(r"minio_prometheus_pace", 0.01, 100),
     between(r"minio_report_hours", 0.1),
-    between(r"minio_(diagnose_hours|tls_validity_days|tls_ca_generation|backup_keep)", 1),
+    between(r"minio_(diagnose_hours|tls_ca_generation|backup_keep)", 1),
+    # A certificate cannot end after the year 9999.
+    between(r"minio_tls_validity_days", 1, 999999),
+    between(r"minio_tls_renew_years", 0, 999),
     between(r"minio_server_set_aside_days", 1, 3650),
     Rule(
         r"minio_[\w.]+(?<!_parity)",

@@ -257,6 +257,14 @@ BAD = {
         {"minio_tls_renew_before_days": 365},
         ["minio_tls_renew_before_days is 365", "minio_tls_validity_days is 365"],
     ),
+    "certificate that ends after the year 9999": (
+        {"minio_tls_validity_days": 9999999},
+        ["minio_tls_validity_days is 9999999", "1 to 999999"],
+    ),
+    "renewals beyond the year 9999": (
+        {"minio_tls_renew_years": 9999},
+        ["minio_tls_renew_years is 9999", "0 to 999"],
+    ),
     "string for a boolean": (
         {"minio_server_allow_down": "si"},
         ["minio_server_allow_down is 'si'", "true or false", "default: false"],

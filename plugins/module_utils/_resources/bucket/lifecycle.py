@@ -16,6 +16,7 @@ from datetime import datetime, timezone
 from typing import Any
 from xml.etree import ElementTree
 
+from ..._api import limits
 from ..._api.errors import NotPossible
 from ..._engine.canonical import located, only_keys, text, words
 from ..._engine.documents import from_json
@@ -95,7 +96,7 @@ def _canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 def _problem(rule: Mapping[str, Any]) -> str | None:
     if not rule["id"]:
         return "a lifecycle rule's id is required: otherwise the server generates a random id"
-    problem = shared.problem(rule)
+    problem = shared.problem(rule) or overflow(rule)
     if problem:
         return problem
     if "abort_incomplete_multipart_days" in rule:
@@ -129,6 +130,19 @@ def _problem(rule: Mapping[str, Any]) -> str | None:
         return "transition_days and transition_date are mutually exclusive"
     if not any(name in rule for name in _ACTIONS):
         return ("the lifecycle rule has no action: set at least one of ") + ", ".join(_ACTIONS)
+    return None
+
+
+def overflow(rule: Mapping[str, Any]) -> str | None:
+    """Return an error if the rule has so many days that some builds apply it immediately."""
+    for name in _PLACES:
+        if name.endswith("_days") and rule.get(name, 0) > limits.LIFECYCLE_DAYS:
+            return (
+                f"{name} is {rule[name]}, which MinIO's own builds and ours up to 2.0.0 can take "
+                f"for a day in the past, and so act on all objects at once. Use at most "
+                f'{limits.LIFECYCLE_DAYS}. For "never", leave the rule out, or remove a stored '
+                "rule with state: absent"
+            )
     return None
 
 

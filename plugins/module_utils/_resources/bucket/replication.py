@@ -20,7 +20,7 @@ from xml.etree import ElementTree
 
 from ..._api.client import Client
 from ..._api.errors import NotPossible, Problem, Rejected
-from ..._engine.canonical import located, size
+from ..._engine.canonical import located, nanoseconds, size
 from ..._engine.lists import is_whole
 from ..._engine.model import SENT
 from ..._engine.resource import UPDATE_SECRET
@@ -193,6 +193,7 @@ def _wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
             )
     if result.get("health_check_seconds", 0) < 0:
         raise NotPossible("health_check_seconds must be at least 0 (0 uses the server's default)")
+    located("health_check_seconds", nanoseconds, f"{result.get('health_check_seconds', 0)}s")
     if option.get("update_secret") == "always" and option.get("secret_key"):
         result["secret_key"] = SENT
     return result
