@@ -11,6 +11,7 @@ import hmac
 import http.server
 import io
 import json
+import re
 import socket
 import struct
 import tarfile
@@ -47,7 +48,14 @@ CHUNKED = {
     "X-Amz-Decoded-Content-Length": "1",
     "X-Amz-Trailer": "x-amz-checksum-crc32",
 }
+# Go collects garbage often, and logs each time how many MB remain.
+LOGGED_HEAP = {"GOGC": "20", "GODEBUG": "gctrace=1"}
 TEXT = "a" * 100_000
+
+
+def long_query(count: int) -> dict[str, str]:
+    """The server takes 32 KiB for each value."""
+    return {f"x-amz-meta-{number}": "a" * 30_000 for number in range(count)}
 
 
 def zipped(files: dict[str, bytes], repeats: int = 1) -> bytes:
@@ -135,9 +143,7 @@ EXCESSES: dict[str, Callable[[Meter, str], int]] = {
     "trailer with broken framing": trailer_with_broken_framing,
     "metadata in an archive": archive_with_large_metadata,
     "metadata in a form": lambda m, b: post_form(m.nodes, b, {"x-amz-meta-a": TEXT}),
-    "metadata in a query": lambda m, b: (
-        m.nodes.request(1, "PUT", f"{b}/key", {"x-amz-meta-a": TEXT}).status
-    ),
+    "metadata in a query": lambda m, b: m.nodes.request(1, "PUT", f"{b}/key", long_query(3)).status,
     "repeated header": lambda m, b: (
         m.nodes.request(1, "GET", b, None, {"A": "a\r\nA: " + TEXT}, keys=None).status
     ),
@@ -209,16 +215,15 @@ def test_input_that_expands_or_claims_too_much_is_rejected(nodes: Nodes) -> None
     assert not meter.faults, "\n".join(meter.faults)
 
 
-# With frequent garbage collection, so that only what the node keeps is measured.
-@fixed_by("bounded-requests", fails_on="2.0.0", count=1, drives=4, environment={"GOGC": "10"})
-def test_names_of_absent_buckets_do_not_pile_up(nodes: Nodes) -> None:
-    def ask() -> None:
-        # A name in memory would keep the whole line of its request there.
-        for number in range(250):
-            nodes.request(1, "GET", f"/absent-{number}/key", {"a": TEXT * 9}, keys=None)
+@fixed_by("bounded-requests", fails_on="2.0.0", count=1, drives=4, environment=LOGGED_HEAP)
+def test_requests_for_absent_buckets_do_not_stay_in_memory(nodes: Nodes) -> None:
+    def heap_after(numbers: range) -> int:
+        for number in numbers:
+            must(nodes.get(1, f"/absent-{number}/key", **long_query(30)), 404)
+        return int(re.findall(r"->(\d+) MB", nodes.log(1))[-1])
 
-    meter = Meter(nodes)
-    assert meter.holds("absent buckets", ask), meter.faults
+    before = heap_after(range(10))
+    assert heap_after(range(10, 60)) - before < 25
 
 
 @fixed_by("bounded-requests", fails_on="2.0.0")
@@ -244,6 +249,9 @@ def test_largest_legitimate_requests_fit(nodes: Nodes) -> None:
     assert nodes.put(1, f"{bucket}/large", large).status == 200
     assert post_form(nodes, bucket, {"x-amz-meta-a": "a" * 8000}, large) == 204
     assert assume_role(nodes, padded_policy(20_000)) == 200
+    # Without TLS, mc sends the checksum in a signed trailer.
+    (nodes.directory / "file").write_bytes(large)
+    nodes.mc(1, "cp", "--checksum", "crc32c", str(nodes.directory / "file"), f"s3{bucket}/trailer")
 
     keys = [(f"{number:03}" + ("&quot;" * 250 + "/") * 4 + "a", "null") for number in range(1000)]
     assert len(nodes.delete_all(1, bucket, keys).all("Deleted")) == 1000
