@@ -5,6 +5,7 @@ package cmd
 
 import (
 	"fmt"
+	"math"
 	"net/http"
 	"reflect"
 	"strings"
@@ -58,6 +59,10 @@ func checkJobFields(path string, value any, kind reflect.Type) error {
 	case string:
 		if (strings.HasSuffix(path, ".olderThan") || strings.HasSuffix(path, ".newerThan")) && strings.HasPrefix(value, "-") {
 			return fmt.Errorf("%s is %s: remove the sign", path[1:], value)
+		}
+	case float64:
+		if kind.Kind() == reflect.Int && (value != math.Trunc(value) || math.Abs(value) > math.MaxInt32) {
+			return fmt.Errorf("%s is %v: write an integer", path[1:], value)
 		}
 	case []any:
 		for _, item := range value {

@@ -125,7 +125,10 @@ func completeMetadata(meta map[string]string, got minio.ObjectInfo) error {
 // partOptions selects the next of `left` parts. An upload can skip part numbers, and is then read in ranges.
 func partOptions(ctx context.Context, source *minio.Core, bucket string, version ObjectInfo, number, left int, offset int64, byRange *bool) (minio.GetObjectOptions, error) {
 	opts := minio.GetObjectOptions{VersionID: version.VersionID, PartNumber: number}
-	if number > 1 && !*byRange {
+	if version.Size == 0 {
+		return minio.GetObjectOptions{VersionID: version.VersionID}, nil
+	}
+	if !*byRange {
 		_, err := source.StatObject(ctx, bucket, version.Name, opts)
 		if *byRange = minio.ToErrorResponse(err).StatusCode == http.StatusRequestedRangeNotSatisfiable; err != nil && !*byRange {
 			return opts, err

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/minio/minio/internal/checked"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
 )
@@ -156,7 +157,7 @@ func (a adminAPIHandlers) RepairOutlookHandler(w http.ResponseWriter, r *http.Re
 	// A node that still waits for its first quorum repairs nothing until the next one has restarted.
 	if ok && globalRepairs != nil && (configStarted.Load() || z.Health(r.Context(), HealthOptions{NoLogging: true}).HealthyRead) {
 		age, _ := strconv.Atoi(r.Form.Get("age"))
-		outlook = globalRepairs.outlook(z.driveStates(r.Context()), time.Now().Add(-time.Duration(age)*time.Second))
+		outlook = globalRepairs.outlook(z.driveStates(r.Context()), time.Now().Add(-checked.Duration(age, time.Second)))
 	}
 	body, _ := json.Marshal(outlook)
 	writeSuccessResponseJSON(w, body)

@@ -173,7 +173,7 @@ func (job *retrieval) planReplication(ctx context.Context, key string, staged *s
 	}
 }
 
-// stageParts keeps the parts' sizes. After a gap in their numbers, which a replica cannot show, it divides the rest evenly.
+// stageParts keeps the parts' sizes. After a gap in their numbers, which an older replica cannot show, it divides the rest evenly.
 func (job *retrieval) stageParts(ctx context.Context, key string, staged *stagedVersion, place versionSource, first download, write pulledWrite, opts ObjectOptions) (err error) {
 	kind, _ := first.checksum()
 	if kind.IsSet() {

@@ -23,7 +23,7 @@ func GovernUntil(meta map[string]string, until time.Time) {
 
 func governedUntil(meta map[string]string) (until time.Time) {
 	if follows, date, found := strings.Cut(meta[governedKey], " "); found && follows == meta[retainUntilKey] {
-		until, _ = amztime.ISO8601Parse(date)
+		until = storedRetainUntil(date)
 	}
 	return until
 }
