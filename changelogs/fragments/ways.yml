@@ -9,10 +9,11 @@ security_fixes:
     server - the target of a replication no longer unpacks an object with the metadata ``snowball-auto-extract``.
     Update the source.
   - >-
-    server - a Deny of ``s3:GetObject`` also binds GetObjectAttributes for a version, and a Deny by tags a read that a replica serves.
+    server - a Deny of ``s3:GetObject`` also binds GetObjectAttributes for a version, and a Deny by tags binds the metadata
+    in a listing and a read that a replica serves.
     The member names of a ZIP file with SSE-C are no longer served without its key.
 bugfixes:
-  - server - CopyObject and a restore from a tier keep ``Expires``.
+  - server - CopyObject keeps ``Expires``.
   - server - a batch job that pushes small objects keeps their retention and legal hold.
   - >-
     server - the members of a Snowball archive get its tags. In a versioned bucket they become the current version,

@@ -218,3 +218,19 @@ def test_read_that_another_site_serves_obeys_the_tags(nodes: Nodes) -> None:
             store(site, f"{bucket}/{level}", x_amz_tagging=f"level={level}")
             found[level, way] = WAYS[way](Read(nodes, f"{bucket}/{level}", bucket, keys))
         assert found == {cell: 403 if "secret" in cell else 200 for cell in found}
+
+
+@fixed_by(PATCH, **ONE)
+def test_listing_shows_the_metadata_of_readable_versions_only(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    for key, level in (("a", "secret"), ("a", "public"), ("b", "public"), ("b", "secret")):
+        tags = f"level={level}"
+        must(nodes.put(1, f"{bucket}/{key}", b"x", x_amz_tagging=tags, x_amz_meta_note=level))
+    keys = account(nodes, bucket, *policies(bucket, bucket)["user denies tag"])
+    shown = [
+        nodes.request(1, "GET", bucket, {"metadata": "true", **kind}, keys=keys).all(
+            "X-Amz-Meta-Note"
+        )
+        for kind in ({"list-type": "2"}, {"versions": ""})
+    ]
+    assert shown == [["public"], ["public", "public"]]

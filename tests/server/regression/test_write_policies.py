@@ -231,8 +231,9 @@ def test_signed_form_binds_each_entry_of_a_fan_out(nodes: Nodes) -> None:
         {"metadata": {CLASS: "REDUCED_REDUNDANCY"}},
         {"tags": {"by": "staff"}},
     ]
-    # The last key is like minio-go's, but that of an older form.
-    keys = "uploads/a", "uploads/${filename}", f"{time.time_ns() - 60 * 10**9:x}"
+    # The last keys are like the placeholders of the SDKs, but do not fit the form's expiry.
+    earlier = time.time_ns() - 60 * 10**9
+    keys = "uploads/a", "uploads/${filename}", f"{earlier:x}", f"fan-out-1-{earlier // 10**6}"
     passed = []
     for key, change in itertools.product(keys, changes):
         form, entry = ways.signed_form(write, key, signed), {"key": key.replace("${filename}", "a")}
@@ -243,6 +244,8 @@ def test_signed_form_binds_each_entry_of_a_fan_out(nodes: Nodes) -> None:
     form = ways.signed_form(write, "uploads/${filename}", signed)
     assert ways.send_form(write, form, {"key": "uploads/a"}, {"key": "uploads/b"}) == 200
     assert nodes.list(1, bucket, prefix="uploads/").all("Key") == ["uploads/a", "uploads/b"]
+    of_minio_go = ways.signed_form(write, f"{time.time_ns():x}", {})
+    assert ways.send_form(write, of_minio_go, {"key": "any"}) == 200
 
 
 @fixed_by(PATCH, **ONE)

@@ -117,7 +117,7 @@ def _signer(nodes: Nodes, keys: tuple[str, str]) -> Any:
 
 
 def signed_form(write: Write, key: str | None, fields: Texts) -> dict[str, Any]:
-    """Sign a key and fields. Without a key, sign what minio-go signs for a fan-out."""
+    """Sign a key and fields. Without a key, sign what minio-java signs for a fan-out."""
     client, fields = _signer(write.nodes, write.keys), dict(fields)
     if tags := parse_qsl(fields.pop(TAGGING, "")):
         listed = "".join(
@@ -125,7 +125,7 @@ def signed_form(write: Write, key: str | None, fields: Texts) -> dict[str, Any]:
         )
         fields["tagging"] = f"<Tagging><TagSet>{listed}</TagSet></Tagging>"
     conditions = [{name: value} for name, value in fields.items()]
-    key = key or f"{time.time_ns():x}"
+    key = key or f"fan-out-3k9vq1b-{time.time_ns() // 10**6}"
     return client.generate_presigned_post(write.bucket[1:], key, fields, conditions, 900)
 
 
@@ -146,7 +146,7 @@ def post_form(write: Write) -> int:
 
 
 def fan_out(write: Write) -> int:
-    """The request of minio-go. Its entry has all but the encryption."""
+    """The request of an SDK. Its entry has all but the encryption."""
     metadata = dict(write.asks)
     fields = {ENCRYPTION: metadata.pop(ENCRYPTION)} if ENCRYPTION in metadata else {}
     entry = {"key": write.key, "tags": dict(parse_qsl(metadata.pop(TAGGING, "")))}

@@ -15,7 +15,10 @@ import (
 // The caller has authenticated the request, so only the policies are asked for each key.
 func metadataCheck(ctx context.Context, r *http.Request, bucket string) metaCheckFn {
 	reqInfo := logger.GetReqInfo(ctx)
-	return func(name string, action policy.Action) APIErrorCode {
+	return func(name, tags string, action policy.Action) APIErrorCode {
+		if tags != "" {
+			return authorizeWithTags(ctx, r, ObjectInfo{Bucket: bucket, Name: name, UserTags: tags}, action)
+		}
 		reqInfo.BucketName, reqInfo.ObjectName = bucket, name
 		return authorizeRequest(ctx, r, action)
 	}

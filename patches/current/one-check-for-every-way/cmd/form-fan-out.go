@@ -120,12 +120,11 @@ func checkFanOutPolicy(form http.Header, entries []http.Header, signed PostPolic
 	return nil
 }
 
-// isOwnFanOut recognizes the policy of minio-go's PutObjectFanOut, which sends the form itself and hands it to nobody.
-// It does not sign the entries. It signs a placeholder key: the time in hexadecimal nanoseconds, 15 minutes before the expiry.
+// isOwnFanOut recognizes the policy of the fan-out calls of minio-go and minio-java, which send the form themselves and hand it to nobody.
+// They do not sign the entries. They sign a placeholder key with the time, 15 minutes before the expiry.
 func isOwnFanOut(form http.Header, signed PostPolicyForm) bool {
 	key := form.Get("Key")
-	nanoseconds, err := strconv.ParseInt(key, 16, 64)
-	if err != nil || (signed.Expiration.Sub(time.Unix(0, nanoseconds))-15*time.Minute).Abs() > 5*time.Second {
+	if signed.Expiration.Add(-15*time.Minute).Sub(timeOfPlaceholder(key)).Abs() > 5*time.Second {
 		return false
 	}
 	for _, one := range signed.Conditions.Policies {
@@ -134,4 +133,15 @@ func isOwnFanOut(form http.Header, signed PostPolicyForm) bool {
 		}
 	}
 	return false
+}
+
+// timeOfPlaceholder reads minio-java's "fan-out-RANDOM-MILLISECONDS" or minio-go's hexadecimal nanoseconds. Other keys give 1970.
+func timeOfPlaceholder(key string) time.Time {
+	if rest, isJava := strings.CutPrefix(key, "fan-out-"); isJava {
+		_, digits, _ := strings.Cut(rest, "-")
+		milliseconds, _ := strconv.ParseInt(digits, 10, 64)
+		return time.UnixMilli(milliseconds)
+	}
+	nanoseconds, _ := strconv.ParseInt(key, 16, 64)
+	return time.Unix(0, nanoseconds)
 }
