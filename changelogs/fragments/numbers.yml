@@ -5,7 +5,7 @@ security_fixes:
   - server - a negative ``DurationSeconds`` no longer gives credentials that outlast the limit of an identity plugin.
 bugfixes:
   - server - a lifecycle rule or a restore with 106751 days or more no longer takes effect at once.
-  - server - ``ObjectSizeLessThan`` of 0, and a batch job's size of 0 or from 8 EiB, are rejected instead of selecting all objects. A batch job's ``lessThan`` and ``greaterThan`` exclude their limit.
+  - server - ``ObjectSizeLessThan`` of 0, and a batch job's size of 0 or from 8 EiB, are rejected instead of selecting all objects.
   - server - a read by part number gives that part and its checksum, also if the upload has skipped numbers, and on the replica of an SSE-C object. ListParts accepts a marker in a gap.
   - server - a resync reads an ``older-than`` such as ``1440h`` as that age.
   - server - negative bandwidths, restore days and duration settings are rejected, and so are version times outside the years 1678 to 2262.

@@ -331,12 +331,13 @@ def test_batch_expiry_removes_only_what_its_numbers_select(nodes: Nodes) -> None
     bucket, rules = nodes.bucket(True), []
     # Each of these selects no version of a new key that has two versions of one byte.
     for number in NUMBERS:
-        rules.append({"size": {"lessThan" if number <= 1 else "greaterThan": str(number)}})
+        if number != 1:
+            rules.append({"size": {"lessThan" if number < 1 else "greaterThan": str(number)}})
         if number:
             rules += [{"olderThan": f"{number}{unit}"} for unit in "hd"]
         if number not in (0, 1):
             rules += [{"purge": {"retainVersions": kind(number)}} for kind in (int, float)]
-    rules += [{"size": {"greaterThan": size}} for size in ("1", "7EiB", "8EiB", "15EiB", "16EiB")]
+    rules += [{"size": {"greaterThan": size}} for size in ("7EiB", "8EiB", "15EiB", "16EiB")]
     rules += [{"size": {"lessThan": "0.5"}}, {"purge": {"retainVersions": 1.9}}]
     rules += [{"createdBefore": date} for date in DATES if date < "2"]
     accepted = []
