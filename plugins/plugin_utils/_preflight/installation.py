@@ -135,7 +135,9 @@ def check_release(cluster: Cluster, found: Findings) -> None:
 
 def check_optional_apis(cluster: Cluster, found: Findings) -> None:
     """Warn about requests that get 501, or will after this run."""
-    counts = sum((Counter(facts["optional_apis"]) for facts in cluster.nodes.values()), Counter())
+    counts: Counter[str] = Counter()
+    for facts in cluster.nodes.values():
+        counts.update(facts["optional_apis"])
     found.warnings += optional_apis.notices(counts, cluster.options["optional_apis"])
 
 

@@ -1,0 +1,43 @@
+// Copyright (c) 2026 the oracle1.minio maintainers
+// SPDX-License-Identifier: AGPL-3.0-or-later
+
+package kafka
+
+import (
+	"errors"
+	"time"
+
+	"github.com/IBM/sarama"
+)
+
+// drainTimeout is how long the entries of a cancelled target can take to leave its queue.
+const drainTimeout = 10 * time.Second
+
+// produce fails once the producer is closed. The producer itself would panic.
+func (h *Target) produce(message *sarama.ProducerMessage) error {
+	h.closeMu.RLock()
+	defer h.closeMu.RUnlock()
+	if h.closed {
+		return errors.New("the target was closed before the entry was sent")
+	}
+	_, _, err := h.producer.SendMessage(message)
+	return err
+}
+
+func (h *Target) closeProducer() {
+	drained := make(chan struct{})
+	go func() {
+		h.wg.Wait()
+		close(drained)
+	}()
+	select {
+	case <-drained:
+	case <-time.After(drainTimeout):
+	}
+	h.closeMu.Lock()
+	defer h.closeMu.Unlock()
+	if h.closed = true; h.producer != nil {
+		h.producer.Close()
+		h.client.Close()
+	}
+}
