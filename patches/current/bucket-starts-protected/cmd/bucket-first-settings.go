@@ -103,11 +103,16 @@ func readFirstSettings(ctx context.Context, r *http.Request, cred auth.Credentia
 		return noError
 	}
 	given, settings := body.Oracle1Settings, &firstSettings{updated: UTCNow()}
+	firstTags, _ := tags.ParseBucketXML(strings.NewReader(given.Tagging))
 	for action, needed := range map[policy.Action]bool{
 		policy.PutBucketVersioningAction: given.Versioning, policy.PutBucketPolicyAction: given.Policy != "",
 		policy.PutBucketEncryptionAction: given.Encryption != "", policy.PutBucketTaggingAction: given.Tagging != "",
 	} {
-		if needed && !globalIAMSys.IsAllowed(argsOf(r, cred, owner, action, bucket, "")) {
+		judged := r
+		if action == policy.PutBucketTaggingAction {
+			judged = withBucketTags(r, firstTags)
+		}
+		if needed && !globalIAMSys.IsAllowed(argsOf(judged, cred, owner, action, bucket, "")) {
 			return errorCodes.ToAPIErr(ErrAccessDenied)
 		}
 	}

@@ -5,40 +5,31 @@ package cmd
 
 import (
 	"encoding/json"
-	"math"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/minio/minio-go/v7/pkg/tags"
-	"github.com/minio/minio/internal/amztime"
 	"github.com/minio/minio/internal/auth"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
 	"github.com/minio/pkg/v3/policy/condition"
 )
 
-// addConditionValues adds what upstream leaves out.
-func addConditionValues(values map[string][]string, r *http.Request, kind authType) {
-	if kind == authTypeStreamingSignedTrailer || kind == authTypeStreamingUnsignedTrailer && isRequestSignatureV4(r) {
-		values["signatureversion"], values["authType"] = []string{signV4Algorithm}, []string{"REST-HEADER"}
-	}
-	if text := r.Header.Get(xhttp.AmzObjectLockRetainUntilDate); text != "" {
-		if until, err := amztime.ISO8601Parse(text); err == nil {
-			values["object-lock-remaining-retention-days"] = []string{strconv.Itoa(int(math.Ceil(time.Until(until).Hours() / 24)))}
-		}
-	}
-	if r.Header[administrationHeader] != nil {
-		values[administrationHeader] = []string{"true"}
-	}
-}
-
-// conditionsOfKey names the version that a delete removes. A bulk delete has it in its body.
+// conditionsOfKey adds what depends on the action. A bulk delete has its versions in the body, and a copy reads that of its source.
 func conditionsOfKey(r *http.Request, region string, cred auth.Credentials, action policy.Action, versionID string) map[string][]string {
+	if action != policy.CreateBucketAction {
+		region = ""
+	}
 	values := getConditionValues(r, region, cred)
-	if action == policy.DeleteObjectAction || action == policy.DeleteObjectVersionAction {
-		values["versionid"][0] = versionID
+	switch action {
+	case policy.DeleteObjectAction, policy.DeleteObjectVersionAction, policy.BypassGovernanceRetentionAction:
+		values["versionid"][0] = canonicalVersion(versionID)
+	case policy.GetObjectAction:
+		if values[xhttp.AmzCopySource] != nil {
+			_, values["versionid"][0] = sourceOfCopy(r)
+		}
 	}
 	return values
 }
@@ -53,7 +44,7 @@ func conditionsOfForm(r *http.Request, form http.Header, cred auth.Credentials) 
 		}
 	}
 	for name, values := range form {
-		if strings.HasPrefix(name, "X-Amz-") && name != xhttp.AmzObjectTagging && name != "X-Amz-Signature-Age" {
+		if strings.HasPrefix(name, "X-Amz-") && name != xhttp.AmzObjectTagging {
 			judged.Header[name] = values
 		}
 	}
@@ -70,6 +61,10 @@ func conditionsOfForm(r *http.Request, form http.Header, cred auth.Credentials) 
 	return values
 }
 
+var changesTags = policy.NewActionSet(
+	policy.PutObjectTaggingAction, policy.PutObjectVersionTaggingAction, policy.DeleteObjectTaggingAction, policy.DeleteObjectVersionTaggingAction,
+)
+
 // checkEnforceable rejects a new bucket policy that would not work as on AWS.
 func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 	var document struct {
@@ -85,7 +80,7 @@ func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 		if len(one.Principal.AWS) != 1 || !one.Principal.AWS.Contains("*") {
 			return policy.Errorf("only the Principal * is supported: name users in a condition on aws:username, or give them an IAM policy")
 		}
-		for _, unchecked := range []policy.Action{policy.ReplicateTagsAction, policy.GetObjectVersionForReplicationAction} {
+		for _, unchecked := range uncheckedActions {
 			if one.Effect == policy.Deny && one.Actions.Contains(unchecked) {
 				return policy.Errorf("%s is not supported in a Deny", unchecked)
 			}
@@ -93,36 +88,10 @@ func checkEnforceable(text []byte, parsed *policy.BucketPolicy) error {
 		if one.Effect == policy.Deny && len(one.Conditions.Without(condition.ExistingObjectTag)) < len(one.Conditions) {
 			reads := len(one.Actions) > 0
 			for action := range one.Actions {
-				reads = reads && strings.HasPrefix(string(action), "s3:GetObject")
+				reads = reads && (strings.HasPrefix(string(action), "s3:GetObject") || changesTags.Contains(action))
 			}
 			if !reads {
-				return policy.Errorf("s3:ExistingObjectTag in a Deny is supported only for actions that read an object")
-			}
-		}
-	}
-	return nil
-}
-
-// checkNegations rejects the operators that the server evaluates otherwise than AWS. Stored policies keep their meaning.
-func checkNegations(text []byte) error {
-	var document struct {
-		Statement []struct {
-			Effect    policy.Effect
-			Condition map[string]map[string]any
-		}
-	}
-	_ = json.Unmarshal(text, &document)
-	for _, one := range document.Statement {
-		for operator, keys := range one.Condition {
-			// The server negates the result for the whole set instead of each value.
-			if _, plain, qualified := strings.Cut(operator, ":"); qualified && strings.Contains(plain, "Not") {
-				return policy.Errorf("%s is not supported: write %s for 'no value matches'", operator, plain)
-			}
-			// These comparisons are false for a missing key.
-			delete(keys, string(condition.AWSCurrentTime))
-			delete(keys, string(condition.AWSEpochTime))
-			if one.Effect == policy.Deny && len(keys) > 0 && (operator == "NumericNotEquals" || operator == "DateNotEquals") {
-				return policy.Errorf("%s is not supported in a Deny", operator)
+				return policy.Errorf("s3:ExistingObjectTag in a Deny is supported only for actions that read an object or change its tags")
 			}
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 // checkNewPolicy rejects a policy that has been parsed, but would not be enforced as it is written.
 func checkNewPolicy[P any](text []byte, parsed *P) error {
-	return cmp.Or(checkPolicyKeys(text), checkNegations(text), checkRepeatedKeys(json.NewDecoder(bytes.NewReader(text))), checkStorable(parsed))
+	return cmp.Or(checkPolicyKeys(text), checkConditions(text), checkRepeatedKeys(json.NewDecoder(bytes.NewReader(text))), checkStorable(parsed))
 }
 
 // checkStorable fails if the other nodes could not read the policy.
@@ -55,7 +55,13 @@ func checkPolicyKeys(text []byte) error {
 	var document struct{ Statement []map[string]json.RawMessage }
 	_ = json.Unmarshal(text, &document)
 	for _, statement := range document.Statement {
+		seen := map[string]bool{}
 		for key := range statement {
+			// The parser ignores their case.
+			if seen[strings.ToLower(key)] {
+				return policy.Errorf("the key '%s' is repeated: merge its values", key)
+			}
+			seen[strings.ToLower(key)] = true
 			switch strings.ToLower(key) {
 			case "sid", "effect", "principal", "action", "resource", "notresource", "condition":
 			case "notaction":
