@@ -61,6 +61,8 @@ INTENDED = {
     "TestAPICopyObjectHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
+    # This one adds a copy source and a storage class after signing, and expects other error codes.
+    "TestAPIPutObjectHandler": "SN-2026-011",
 }
 # Go tests that cannot pass here, with or without the patches.
 LEFT_OUT = {
