@@ -177,7 +177,7 @@ def test_no_way_stores_what_a_policy_forbids_and_each_stores_what_it_allows(node
             bucket, sources = nodes.bucket(locked=True), nodes.bucket(locked=True)
             bad = prepare(nodes, bucket, sources, "kept/bad", rule.bad, rule.good)
             if rule.key:
-                good = prepare(nodes, bucket, sources, "kept/good", rule.good, rule.good)
+                good = prepare(nodes, bucket, sources, "kept/good", rule.good)
             else:
                 good = prepare(nodes, bucket, sources, "free", rule.bad)
             keys = account(nodes, bucket, *dict(policies(name, bucket, sources))[shape])
