@@ -11,8 +11,8 @@ from typing import Any
 
 from .._engine import canonical
 
-# IDs of the two security advisories whose patches make MinIO evaluate IAM policies more strictly.
-CLOSED = ("SN-2026-004", "SN-2026-010")
+# IDs of the security advisories whose patches make MinIO evaluate IAM policies more strictly.
+CLOSED = ("SN-2026-004", "SN-2026-010", "ORACLE1-2027-009")
 # Bucket-level S3 actions. Unpatched MinIO wrongly allows them even if a policy grants them only on
 # `bucket/*`. Patched MinIO requires the bucket's own ARN.
 _CHANGES = (
@@ -46,7 +46,19 @@ def read_more_strictly(
                 f"policy {name} no longer allows changing the settings of {', '.join(buckets)}: to "
                 "allow it, add the bucket's own ARN to Resource"
             )
+        if "ORACLE1-2027-009" in closed and any(map(_was_unlimited, allowed)):
+            found.append(
+                f'policy {name} now allows the action "*" only on its Resource, and no longer on '
+                "all buckets and the admin API: add what its accounts need"
+            )
     return found
+
+
+def _was_unlimited(statement: Mapping[str, Any]) -> bool:
+    """Whether it names every action, but not every bucket. Unpatched MinIO ignores the latter."""
+    resources = statement.get("Resource") or ["*"]
+    everywhere = any(fnmatchcase("/", one.removeprefix("arn:aws:s3:::")) for one in resources)
+    return "*" in statement.get("Action", ()) and (not everywhere or "NotResource" in statement)
 
 
 def _changed_by_their_objects(allowed: Iterable[Mapping[str, Any]]) -> list[str]:

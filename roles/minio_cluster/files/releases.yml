@@ -17,7 +17,7 @@ catalogue:
       module: github.com/minio/minio
       version: v0.0.0-20260212201848-7aac2a2c5b7c
       go: "1.27.5"
-      # Go modules that the build upgrades, to fix the vulnerabilities known in December 2026. docs/patches.md explains how to scan for new ones.
+      # Go modules that the build upgrades, to fix the vulnerabilities known in January 2027. docs/patches.md explains how to scan for new ones.
       libraries: &libraries
         filippo.io/edwards25519: v1.2.0
         github.com/Azure/go-ntlmssp: v0.1.1
@@ -25,6 +25,7 @@ catalogue:
         github.com/buger/jsonparser: v1.8.0
         github.com/eclipse/paho.mqtt.golang: v1.5.2
         github.com/go-jose/go-jose/v4: v4.1.9
+        github.com/gobwas/ws: v1.6.1
         github.com/golang-jwt/jwt/v4: v4.5.2
         github.com/klauspost/compress: v1.21.1
         github.com/pkg/sftp: v1.13.13
@@ -79,6 +80,15 @@ catalogue:
       - ORACLE1-2026-009
       - ORACLE1-2026-010
       - ORACLE1-2026-030
+      - ORACLE1-2027-001
+      - ORACLE1-2027-002
+      - ORACLE1-2027-003
+      - ORACLE1-2027-004
+      - ORACLE1-2027-005
+      - ORACLE1-2027-006
+      - ORACLE1-2027-007
+      - ORACLE1-2027-008
+      - ORACLE1-2027-009
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
@@ -148,6 +158,15 @@ catalogue:
       - ORACLE1-2026-009
       - ORACLE1-2026-010
       - ORACLE1-2026-030
+      - ORACLE1-2027-001
+      - ORACLE1-2027-002
+      - ORACLE1-2027-003
+      - ORACLE1-2027-004
+      - ORACLE1-2027-005
+      - ORACLE1-2027-006
+      - ORACLE1-2027-007
+      - ORACLE1-2027-008
+      - ORACLE1-2027-009
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
@@ -548,6 +567,60 @@ advisories:
     aliases: []
     severity: high
     title: A Deny in a bucket policy binds no account
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-001
+    aliases: []
+    severity: critical
+    title: One S3 Select query ends a node, without credentials if a bucket is public
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-002
+    aliases: []
+    severity: high
+    title: One request without credentials fills a node's memory
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-003
+    aliases: []
+    severity: critical
+    title: A copy, a batch job or a listing's token reaches the server's own files
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-004
+    aliases: []
+    severity: high
+    title: An old secret works on under another spelling of its name, and a new access key can replace another account
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-005
+    aliases: []
+    severity: high
+    title: A policy's condition sees another value than the request uses
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-006
+    aliases: []
+    severity: high
+    title: A form, a copy, an archive or a batch job passes a policy that refuses a plain request
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-007
+    aliases: []
+    severity: high
+    title: Unsigned headers let a presigned URL for one key delete a folder
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-008
+    aliases: []
+    severity: high
+    title: Traces, audit entries and server information contain secrets
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-009
+    aliases: []
+    severity: critical
+    title: An Allow of the action "*" on one bucket grants all buckets and the admin API
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
@@ -1154,6 +1227,31 @@ integrity_faults:
   - id: DATA-181
     severity: medium
     title: An upload between a bucket's creation and its settings gets no version, retention or encryption
+    fixed_in: []
+    covered_by: []
+  - id: DATA-190
+    severity: high
+    title: A lifecycle rule of 106,751 days or more expires objects at once
+    fixed_in: []
+    covered_by: []
+  - id: DATA-191
+    severity: high
+    title: A retention until the year 10000 in UTC removes the lock
+    fixed_in: []
+    covered_by: []
+  - id: DATA-192
+    severity: medium
+    title: A GET by part number returns another part if the upload skipped numbers
+    fixed_in: []
+    covered_by: []
+  - id: DATA-193
+    severity: medium
+    title: A key that contains __XLDIR__/ is stored, but not listed
+    fixed_in: []
+    covered_by: []
+  - id: DATA-194
+    severity: medium
+    title: Copies, archives and batch jobs drop an object's Expires, tags or lock
     fixed_in: []
     covered_by: []
 

@@ -209,3 +209,21 @@ def test_unreadable_record_stops_no_other_and_widens_nothing(nodes: Nodes, recor
     set_up()
     assert (writes(nodes, "app"), writes(nodes, "other"), unreadable()) == ({403}, {200}, [])
     assert nodes.request(2, "GET", "/probe/damage", keys=("app", SECRET)).status == 200
+
+
+@fixed_by("any-action-keeps-resource", fails_on="2.0.0", count=1, drives=2)
+def test_allow_of_every_action_grants_only_its_resources(nodes: Nodes) -> None:
+    own, other = nodes.bucket(), nodes.bucket()
+    add_user(nodes, "team")
+    nodes.mc(1, "admin", "policy", "detach", "s3", "readwrite", "--user=team")
+
+    def granted(**scope: list[str]) -> list[bool]:
+        must(add_policy(nodes, "all", document({"Effect": "Allow", "Action": "*", **scope})))
+        attach(nodes, "all", "team")
+        asked = [("PUT", f"{own}/key"), ("PUT", f"{other}/key"), ("GET", f"{ADMIN}/list-users")]
+        return [nodes.request(1, *one, keys=("team", SECRET)).status == 200 for one in asked]
+
+    assert granted(Resource=[f"{ARN}{own[1:]}", f"{ARN}{own[1:]}/*"]) == [True, False, False]
+    assert granted(NotResource=[f"{ARN}{other[1:]}/*"])[:2] == [True, False]
+    for everything in ({"Resource": [f"{ARN}*"]}, {"Resource": ["*"]}, {}):
+        assert granted(**everything) == [True, True, True], everything

@@ -169,7 +169,7 @@ def send_secrets(nodes: Nodes, secrets: Secrets, closed: str) -> list[bytes]:
 
 
 @contextlib.contextmanager
-def tracing(nodes: Nodes) -> Iterator[None]:
+def tracing(nodes: Nodes, *flags: str) -> Iterator[None]:
     """Run `mc admin trace` into the file `trace`."""
     path = nodes.directory / "trace"
     alias = nodes.url(1).replace("://", "://{}:{}@".format(*ROOT_USER))
@@ -185,7 +185,7 @@ def tracing(nodes: Nodes) -> Iterator[None]:
     with (
         path.open("wb") as file,
         subprocess.Popen(
-            [mc_binary(), "admin", "trace", "-a", "-v", "s3"],
+            [mc_binary(), "admin", "trace", *flags, "s3"],
             env={"PATH": os.environ["PATH"], "HOME": str(nodes.directory), "MC_HOST_s3": alias},
             stdin=subprocess.DEVNULL,
             stdout=file,
@@ -265,7 +265,7 @@ def test_no_report_of_the_server_has_a_secret(nodes: Nodes) -> None:
         closed = "{}:{}".format(*holder.getsockname())
         nodes.environment |= planted_environment(secrets, audit.url, events.url, closed)
         nodes.restart()
-        with tracing(nodes):
+        with tracing(nodes, "-a", "-v"):
             secrets |= store_secrets(nodes, *others)
             nodes.mc(1, "event", "add", "s3/probe", "arn:minio:sqs::ENV:webhook")
             found = [("response", body) for body in send_secrets(nodes, secrets, closed)]
@@ -283,7 +283,7 @@ def test_no_report_of_the_server_has_a_secret(nodes: Nodes) -> None:
 @fixed_by("redact-secrets", fails_on="2.0.0", gate=True, count=1, drives=2)
 def test_no_report_of_replicated_sites_has_a_secret(nodes: Nodes) -> None:
     secrets = Secrets(root=ROOT_USER[1])
-    with other_site(nodes) as site, tracing(nodes):
+    with other_site(nodes) as site, tracing(nodes, "-a", "-v"):
         link_sites(nodes, site)
         add_user(nodes, "user", secrets["user"])
         key = "--access-key=device", f"--secret-key={secrets['access key']}"
@@ -299,3 +299,10 @@ def test_no_report_of_replicated_sites_has_a_secret(nodes: Nodes) -> None:
         must(link.send(nodes.address(1)))
         found = list(responses(nodes, "/probe"))
     assert not (leaked := leaks(nodes, secrets, found)), "\n".join(leaked)
+
+
+@fixed_by("trace-names-operations", fails_on="2.0.0", count=1, drives=2)
+def test_trace_names_the_s3_operation(nodes: Nodes) -> None:
+    with tracing(nodes, "-a"):
+        must(nodes.put(1, "/probe/traced", b"x"))
+    assert "s3.PutObject " in (nodes.directory / "trace").read_text()
