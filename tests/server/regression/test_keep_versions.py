@@ -71,7 +71,9 @@ def test_no_write_of_a_replication_account_destroys_a_version(nodes: Nodes, null
     for name in (version, str(uuid.UUID(int=0)) if null else version.upper()):
         same = {"versionId": name}
         for headers in ({}, REPLICA):
-            upload = must(send("POST", key, {"uploads": "", **same}, headers)).one("UploadId")
+            # Another spelling of the ID begins no upload.
+            begun = send("POST", key, {"uploads": "", "versionId": version}, headers)
+            upload = must(begun).one("UploadId")
             etag = must(nodes.upload_part(1, key, upload, 1, b"evil")).etag
             parts = f"<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>{etag}</ETag></Part></CompleteMultipartUpload>"
             listed = (
