@@ -36,7 +36,6 @@ from tests.support.s3 import LEGAL_HOLD, TAGS, Response, must
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.nightly
-PATCH = "canonical-names"
 MARK = "only-in-the-original"
 UNPACK = {"x-amz-meta-snowball-auto-extract": "true"}
 
@@ -103,7 +102,7 @@ def key_fields(nodes: Nodes, bucket: str) -> dict[str, Field]:
     }
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_no_other_spelling_reaches_a_key(nodes: Nodes) -> None:
     faults: list[str] = []
     for key, stored in (("dir/key", "dir/key"), ("dir/folder/", "dir/folder__XLDIR__")):
@@ -119,7 +118,7 @@ def test_no_other_spelling_reaches_a_key(nodes: Nodes) -> None:
     assert_none([*faults, *accepted({title: fields[title] for title in writes}, [too_long])])
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_an_archive_stays_below_its_prefix(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     for key in ("key", "below/folder/"):
@@ -189,7 +188,7 @@ def bucket_fields(nodes: Nodes, key: str) -> dict[str, Field]:
     }
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_no_field_takes_a_path_or_a_system_volume_for_a_bucket(nodes: Nodes) -> None:
     key, bucket = "config/config.json", nodes.bucket()[1:]
     must(nodes.put(1, f"/{bucket}/{key}", b"content"))
@@ -205,7 +204,7 @@ def test_no_field_takes_a_path_or_a_system_volume_for_a_bucket(nodes: Nodes) -> 
     assert [title for title in usual if fields[title](bucket).status != 200] == []
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_inspection_stays_on_the_drive(nodes: Nodes) -> None:
     (nodes.directory / "outside" / "folder").mkdir(parents=True)
 
@@ -331,13 +330,13 @@ def target_faults(nodes: Nodes) -> Iterator[str]:
         yield "the target of another bucket is removed"
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_an_id_has_one_spelling_and_one_owner(nodes: Nodes) -> None:
     kinds = (upload_faults, version_faults, marker_faults, job_faults, target_faults)
     assert_none(fault for kind in kinds for fault in kind(nodes))
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_each_stored_key_is_listed_in_order(nodes: Nodes) -> None:
     segments = ("a", "a0", "a_", "a__XLDIR__", "a__XLDIR__z", "b", "b__XLDIR__", "a-")
     paginator, faults = nodes.s3().get_paginator("list_objects_v2"), []
@@ -368,7 +367,12 @@ def test_each_stored_key_is_listed_in_order(nodes: Nodes) -> None:
     assert_none(faults)
 
 
-@fixed_by(PATCH, fails_on="2.0.0", environment={"MINIO_SCANNER_SPEED": "fastest"}, **ONE_SERVER)
+@fixed_by(
+    "canonical-names",
+    fails_on="2.0.0",
+    environment={"MINIO_SCANNER_SPEED": "fastest"},
+    **ONE_SERVER,
+)
 def test_usage_by_prefix_is_that_of_its_bucket(nodes: Nodes) -> None:
     buckets = [nodes.bucket()[1:] for _ in range(2)]
     for bucket in buckets:
@@ -383,7 +387,7 @@ def test_usage_by_prefix_is_that_of_its_bucket(nodes: Nodes) -> None:
     assert usage == {bucket: [f"in-{bucket}"] for bucket in buckets}
 
 
-@fixed_by(PATCH, passes_unpatched=True, drives=4, **ONE_SERVER)
+@fixed_by("canonical-names", passes_unpatched=True, drives=4, **ONE_SERVER)
 def test_a_heal_takes_only_its_bucket_and_its_token(nodes: Nodes) -> None:
     routes = [f"heal{nodes.bucket()}" for _ in range(2)]
     token, _ = (json.loads(must(admin(nodes, "POST", r, {})).body)["clientToken"] for r in routes)

@@ -39,7 +39,6 @@ from tests.support.s3 import Response, must
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.nightly
-PATCH = "canonical-names"
 SECRET, NEW_SECRET = "the-first-secret", "the-second-secret"
 KMS = {"MINIO_KMS_SECRET_KEY": f"key:{base64.b64encode(bytes(32)).decode()}"}
 
@@ -90,7 +89,7 @@ class Accounts:
             yield from accepted({"login": self.log_in}, sendable)
 
 
-@fixed_by(PATCH, fails_on="2.0.0", gate=True, **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", gate=True, **ONE_SERVER)
 def test_no_other_spelling_reaches_an_account(nodes: Nodes) -> None:
     accounts = Accounts(nodes)
     named = accounts.named
@@ -140,7 +139,7 @@ def test_no_other_spelling_reaches_an_account(nodes: Nodes) -> None:
     assert accounts.log_in("a/app").status == accounts.log_in("a/key").status == 200
 
 
-@fixed_by(PATCH, passes_unpatched=True, **ONE_SERVER)
+@fixed_by("canonical-names", passes_unpatched=True, **ONE_SERVER)
 def test_accounts_that_were_stored_under_odd_names_keep_working(nodes: Nodes) -> None:
     accounts, patched = Accounts(nodes), nodes.executable
     users, keys = ("one/", "/two", "th//ree"), ("key1/", "/key2", "ke//y3")
@@ -177,7 +176,7 @@ def cold(tmp_path: Path) -> Iterator[Nodes]:
         yield server
 
 
-@fixed_by(PATCH, passes_unpatched=True, environment=KMS, **ONE_SERVER)
+@fixed_by("canonical-names", passes_unpatched=True, environment=KMS, **ONE_SERVER)
 def test_no_other_spelling_reaches_a_tier_a_kms_key_or_a_target(nodes: Nodes, cold: Nodes) -> None:
     access = ("--access-key", ROOT_USER[0], "--secret-key", ROOT_USER[1])
     where = ("--endpoint", cold.url(1), "--bucket", cold.bucket()[1:])
@@ -233,7 +232,7 @@ def provider(key: rsa.RSAPrivateKey, name: str) -> Iterator[str]:
         server.shutdown()
 
 
-@fixed_by(PATCH, fails_on="2.0.0", **ONE_SERVER)
+@fixed_by("canonical-names", fails_on="2.0.0", **ONE_SERVER)
 def test_a_login_belongs_to_its_provider(nodes: Nodes) -> None:
     keys = {name: rsa.generate_private_key(65537, 2048) for name in ("staff", "guests")}
     with provider(keys["staff"], "staff") as staff, provider(keys["guests"], "guests") as guests:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from tests.server.regression.test_write_policies import ONE, PATCH, account, statement
+from tests.server.regression.test_write_policies import ONE, account, statement
 from tests.server.regression.ways import TAGGING, copy_by_job, customer_key
 from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
@@ -133,7 +133,7 @@ def policies(bucket, targets):
     return found
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_no_way_reads_what_a_policy_forbids_and_each_reads_what_it_allows(nodes: Nodes) -> None:
     wrong, targets = [], nodes.bucket()
     anybody = statement("Allow", "s3:PutObject", f"{targets}/*") | {"Principal": "*"}
@@ -163,7 +163,7 @@ def test_no_way_reads_what_a_policy_forbids_and_each_reads_what_it_allows(nodes:
     assert not wrong, "\n".join(wrong)
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_no_way_reads_without_the_customer_key(nodes: Nodes) -> None:
     """The objects are copies of plain ones, so the ZIP file had an index."""
     folder = nodes.directory / "tls"
@@ -187,7 +187,7 @@ def test_no_way_reads_without_the_customer_key(nodes: Nodes) -> None:
         assert {got for name, got in statuses(key).items() if "zip" not in name} == {200}
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_tags_in_a_response_need_their_permission(nodes: Nodes) -> None:
     store(nodes, path := f"{(bucket := nodes.bucket())}/key", x_amz_tagging="level=secret")
     reader = account(nodes, bucket, [statement("Allow", "s3:GetObject", "/*")])
@@ -205,7 +205,7 @@ def test_tags_in_a_response_need_their_permission(nodes: Nodes) -> None:
         assert found == [None, "level=secret", "level=secret"]
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_read_that_another_site_serves_obeys_the_tags(nodes: Nodes) -> None:
     with other_site(nodes) as site:
         bucket = nodes.bucket(versioned=True)
@@ -220,7 +220,7 @@ def test_read_that_another_site_serves_obeys_the_tags(nodes: Nodes) -> None:
         assert found == {cell: 403 if "secret" in cell else 200 for cell in found}
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_listing_shows_the_metadata_of_readable_versions_only(nodes: Nodes) -> None:
     bucket = nodes.bucket(versioned=True)
     for key, level in (("a", "secret"), ("a", "public"), ("b", "public"), ("b", "secret")):

@@ -25,7 +25,6 @@ from tests.support.s3 import Texts, must
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.nightly
-PATCH = "one-check-for-every-way"
 SERVER = {
     "count": 1,
     "drives": 2,
@@ -169,7 +168,7 @@ def run(writes):
         return dict(zip(writes, threads.map(one, writes)))
 
 
-@fixed_by(PATCH, gate=True, **ONE)
+@fixed_by("one-check-for-every-way", gate=True, **ONE)
 def test_no_way_stores_what_a_policy_forbids_and_each_stores_what_it_allows(nodes: Nodes) -> None:
     wrong = []
     for name, rule in RULES.items():
@@ -195,7 +194,7 @@ def test_no_way_stores_what_a_policy_forbids_and_each_stores_what_it_allows(node
     assert not wrong, "\n".join(wrong)
 
 
-@fixed_by(PATCH, gate=True, **ONE)
+@fixed_by("one-check-for-every-way", gate=True, **ONE)
 def test_each_way_stores_the_metadata_and_the_lock(nodes: Nodes) -> None:
     lost = {}
     bucket, sources, pushed = (nodes.bucket(locked=True) for _ in range(3))
@@ -216,7 +215,7 @@ def test_each_way_stores_the_metadata_and_the_lock(nodes: Nodes) -> None:
     assert not lost, lost
 
 
-@fixed_by(PATCH, gate=True, **ONE)
+@fixed_by("one-check-for-every-way", gate=True, **ONE)
 def test_signed_form_binds_each_entry_of_a_fan_out(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/invoices/1", b"old"))
@@ -248,7 +247,7 @@ def test_signed_form_binds_each_entry_of_a_fan_out(nodes: Nodes) -> None:
     assert ways.send_form(write, of_minio_go, {"key": "any"}) == 200
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_entry_of_a_fan_out_sets_no_internal_metadata(nodes: Nodes) -> None:
     must(nodes.put(1, f"{(bucket := nodes.bucket())}/key", b"old"))
     forged = {"X-Minio-Internal-compression": "klauspost/compress/s2", "set-cookie": "a=b"}
@@ -259,7 +258,7 @@ def test_entry_of_a_fan_out_sets_no_internal_metadata(nodes: Nodes) -> None:
     assert (got.body, got.headers.get("set-cookie")) == (b"new", None)
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_form_sends_no_customer_key_without_tls(nodes: Nodes) -> None:
     must(nodes.put(1, f"{(bucket := nodes.bucket())}/key", b"old"))
     write = Write(nodes, bucket, "key", b"new", nodes.bucket())
@@ -267,7 +266,7 @@ def test_form_sends_no_customer_key_without_tls(nodes: Nodes) -> None:
     assert (ways.put(write), ways.post_form(write)) == (400, 400)
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_time_of_a_member_does_not_choose_the_current_version(nodes: Nodes) -> None:
     past, future, found = 1_000_000_000, 4_000_000_000, {}
     for moment, versioned in itertools.product((past, future), (True, False)):
@@ -280,7 +279,7 @@ def test_time_of_a_member_does_not_choose_the_current_version(nodes: Nodes) -> N
     assert found == dict.fromkeys(found, (b"member", "now")) | {(past, False): (b"member", 2001)}
 
 
-@fixed_by(PATCH, **ONE)
+@fixed_by("one-check-for-every-way", **ONE)
 def test_replica_is_not_unpacked_at_its_target(nodes: Nodes) -> None:
     with other_site(nodes) as site:
         bucket = replicate(nodes, site)
@@ -297,7 +296,7 @@ def test_replica_is_not_unpacked_at_its_target(nodes: Nodes) -> None:
         assert site.get(1, write.path).body == write.body
 
 
-@fixed_by(PATCH, passes_unpatched=True, **SERVER)
+@fixed_by("one-check-for-every-way", passes_unpatched=True, **SERVER)
 def test_restore_keeps_what_a_newer_policy_forbids(nodes: Nodes) -> None:
     """By a copy of an older version, and by an administrator's job."""
     bucket, backup = nodes.bucket(locked=True), nodes.bucket(locked=True)
@@ -319,7 +318,7 @@ def test_restore_keeps_what_a_newer_policy_forbids(nodes: Nodes) -> None:
         assert described(nodes, f"{bucket}/{key}")[TAGGING] == METADATA[TAGGING]
 
 
-@fixed_by(PATCH, passes_unpatched=True, **SERVER)
+@fixed_by("one-check-for-every-way", passes_unpatched=True, **SERVER)
 def test_member_arrives_without_a_lock_that_cannot_apply(nodes: Nodes) -> None:
     ended = {MODE: "COMPLIANCE", "x-amz-object-lock-retain-until-date": "2020-01-01T00:00:00Z"}
     for bucket, lock in ((nodes.bucket(), LOCK), (nodes.bucket(locked=True), ended)):
