@@ -8,6 +8,7 @@ security_fixes:
     server - A panic while a request reads or writes drives, lists or unpacks an archive now fails that request, and no longer ends the node
     (patch ``contained-panics``).
 bugfixes:
+  - server - a change of the settings of a Kafka audit target no longer ends the node.
   - >-
     server - If an OIDC provider published a key of an unknown type, such as ML-DSA, a restarted node answered all users with 503.
     Such keys are now skipped (patch ``unknown-oidc-keys``).

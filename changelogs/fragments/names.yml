@@ -9,4 +9,4 @@ security_fixes:
 bugfixes:
   - server - keys that contain ``__XLDIR__/`` are listed.
 breaking_changes:
-  - server - new users, access keys, groups and policies cannot have a leading, trailing or doubled slash. Existing accounts keep working. In a manifest, name such a group or policy as the server lists it.
+  - server - new users, access keys, groups and policies cannot have a leading, trailing or doubled slash. Existing accounts keep working. In a manifest, name such a group or policy as the server lists it. Replace an access key that has a segment ``.`` or ``..``, because it stops working.

@@ -4,6 +4,7 @@ security_fixes:
   - server - uploads to a bucket with a default retention fail while ``MINIO_NTP_SERVER`` does not answer, instead of being stored without a lock.
   - server - a negative ``DurationSeconds`` no longer gives credentials that outlast the limit of an identity plugin.
 bugfixes:
+  - server - a new lifecycle rule with ``ObjectSizeGreaterThan`` of 0 spares empty objects.
   - server - a lifecycle rule or a restore with 106751 days or more no longer takes effect at once.
   - server - ``ObjectSizeLessThan`` of 0, and a batch job's size of 0 or from 8 EiB, are rejected instead of selecting all objects.
   - server - a read by part number gives that part and its checksum, also if the upload has skipped numbers, and on the replica of an SSE-C object. ListParts accepts a marker in a gap.

@@ -6,9 +6,9 @@ breaking_changes:
     Earlier servers count only S3 Select by its name.
 security_fixes:
   - >-
-    The server - a nested S3 Select query ended a node, and other queries filled its memory. They needed only the permission to read an object,
+    server - a nested S3 Select query ended a node, and other queries filled its memory. They needed only the permission to read an object,
     so no credentials in a public bucket.
 bugfixes:
-  - The server - S3 Select accepts the operator ``<>``, and finds record delimiters of any length.
+  - server - S3 Select accepts the operator ``<>``, and finds record delimiters of any length.
 minor_changes:
   - cluster_info - ``gather`` has the new value ``optional_apis``.

@@ -19,3 +19,7 @@ bugfixes:
     server - the members of a Snowball archive get its tags. In a versioned bucket they become the current version,
     whatever their file's time is.
   - server - an Allow by ``s3:ExistingObjectTag`` also permits copies, GetObjectAttributes, S3 Select and ZIP members.
+breaking_changes:
+  - >-
+    server - a batch job that pulls gets 403 if a Deny covers a folder that it could write. Give it source prefixes outside that folder.
+    A job that pushes locked objects needs ``s3:PutObjectRetention`` and ``s3:PutObjectLegalHold`` at the target.
