@@ -47,7 +47,6 @@ from tests.support.integrity import fixed_by
 from tests.support.s3 import Response, must
 
 pytestmark = pytest.mark.nightly
-fixed = functools.partial(fixed_by, "conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 POLICIES = list(itertools.product(("IAM", "session", "bucket"), ("Allow", "Deny")))
 EXISTING = "s3:ExistingObjectTag"
 USER = ("app", SECRET)
@@ -156,7 +155,7 @@ def report(found) -> None:
     assert not found, f"{len(found)} faults:\n" + "\n".join(found)
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_each_pair_of_the_library_is_enforced_or_refused(nodes):
     actions, keys = library()
     with judge_beside(nodes, keys) as judge:
@@ -168,7 +167,7 @@ def test_each_pair_of_the_library_is_enforced_or_refused(nodes):
 
 
 @pytest.mark.parametrize("policy", [("IAM", "Allow"), ("bucket", "Deny")], ids="-".join)
-@fixed(gate=True)
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", gate=True, **SINGLE)
 def test_each_spelling_of_a_value_is_enforced(nodes, policy):
     _actions, keys = library()
     with judge_beside(nodes, keys) as judge:
@@ -185,7 +184,7 @@ def test_each_spelling_of_a_value_is_enforced(nodes, policy):
         report(faults(judge, keys, chosen, [policy]))
 
 
-@fixed(gate=True)
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", gate=True, **SINGLE)
 def test_what_a_handler_ignores_meets_no_condition(nodes):
     _actions, keys = library()
     with judge_beside(nodes, keys) as judge:
@@ -263,7 +262,7 @@ def statement(effect, action, **when):
     return {"Effect": effect, "Action": action, **resource} | ({"Condition": when} if when else {})
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_each_operator_compares_as_its_name_says(nodes):
     bucket, found = account(nodes), []
     for (operator, key, written, tags, holds), effect in itertools.product(
@@ -278,7 +277,7 @@ def test_each_operator_compares_as_its_name_says(nodes):
     report(found)
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_claim_is_a_literal_and_replaces_nothing_of_the_request(nodes):
     _actions, keys = library()
     with judge_beside(nodes, keys) as judge:
@@ -318,7 +317,7 @@ def test_claim_is_a_literal_and_replaces_nothing_of_the_request(nodes):
         report(found)
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_login_is_judged_by_the_lifetime_that_it_gets(nodes):
     with judge_beside(nodes, []) as judge:
         for operator, limit, form, status in (
@@ -335,7 +334,7 @@ def test_login_is_judged_by_the_lifetime_that_it_gets(nodes):
             assert judge.log_in("tested", **form).status == status, (limit, form)
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_access_key_is_judged_by_the_lifetime_that_it_gets(nodes):
     account(nodes)
     key = {"accessKey": add_access_key(nodes, "app")}
@@ -372,7 +371,7 @@ def test_access_key_is_judged_by_the_lifetime_that_it_gets(nodes):
     assert (created, updated) == ([True, False, False, False], [True, False, False, True])
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_groups_of_a_user_are_aws_groups_only(nodes):
     bucket = account(nodes)
     add_member(nodes, "team", "app")
@@ -389,7 +388,7 @@ def test_groups_of_a_user_are_aws_groups_only(nodes):
             assert nodes.request(1, "GET", bucket, keys=keys).status == status, (key, group)
 
 
-@fixed()
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", **SINGLE)
 def test_bucket_is_shown_to_who_may_list_its_top_level(nodes):
     bucket = account(nodes)
     bind(nodes, statement("Allow", "s3:ListBucket", StringEquals={"s3:prefix": ["", "home/"]}))
@@ -421,7 +420,7 @@ def unenforceable() -> Iterator[dict[str, object]]:
     }
 
 
-@fixed(gate=True)
+@fixed_by("conditions-see-used-values", fails_on="2.0.0", gate=True, **SINGLE)
 def test_unenforceable_condition_is_refused_in_a_new_policy_and_kept_in_a_backup(nodes):
     bucket = account(nodes)
     report(
