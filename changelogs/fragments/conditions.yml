@@ -11,6 +11,7 @@ security_fixes:
 bugfixes:
   - server - ListBuckets again shows a bucket to a user who may list only the empty prefix and their own folder.
 breaking_changes:
+  - server - ``aws:groups`` now has the built-in groups, and a Deny of ``UNSIGNED-PAYLOAD`` also binds presigned URLs. Before you update, check the policies that use either.
   - server - an Allow of the action ``*`` now holds only for its resources. Before you update, grant its accounts the other buckets and admin actions that they need.
   - server - a condition now compares the default of an omitted ``prefix``, ``delimiter``, ``max-keys``, storage class, KMS key, metadata directive or lifetime.
     If a policy limits ``s3:max-keys`` or ``svc:DurationSeconds``, make its clients send a value within that limit before you update.

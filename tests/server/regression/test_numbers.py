@@ -314,7 +314,8 @@ def test_restored_copy_stays_for_its_days(nodes: Nodes, second: Server) -> None:
     def status() -> str:
         return nodes.request(1, "HEAD", key).headers.get("x-amz-restore", "")
 
-    for days in NUMBERS:
+    # Negative days end a restore.
+    for days in (number for number in NUMBERS if number >= 0):
         body = f'<RestoreRequest xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Days>{days}</Days></RestoreRequest>'
         sent = nodes.request(1, "POST", key, {"restore": ""}, body=body.encode())
         until("the restore", lambda: "true" not in status())
@@ -347,7 +348,9 @@ def test_batch_expiry_removes_only_what_its_numbers_select(nodes: Nodes) -> None
         tried = start(nodes, "expire", bucket=bucket[1:], rules=[named], retry={"attempts": -1})
         if b"Invalid arguments specified" in tried.body:
             accepted.append(named)
-    accepted.append({"type": "object", "name": "control", "size": {"lessThan": "2"}})
+    accepted.append(
+        {"type": "object", "name": "control", "size": {"greaterThan": "0", "lessThan": "2"}}
+    )
     for rule, _version in product(accepted, range(2)):
         must(nodes.put(1, f"{bucket}/{rule['name']}", b"x"))
     for first in range(0, len(accepted), 50):

@@ -215,6 +215,16 @@ def test_default_links_of_boto3_work_as_they_are(nodes: Nodes) -> None:
     follow("DELETE", "delete_object", Key="a b")
 
 
+@fixed_by("signed-requests", passes_unpatched=True, **SERVER)
+def test_v2_link_takes_http_headers_in_its_query(nodes: Nodes) -> None:
+    """AWS's SDK for JavaScript, in version 2, writes them there and does not sign them."""
+    must(nodes.put(1, BUCKET, b""))
+    url = nodes.s3().generate_presigned_url("put_object", {"Bucket": BUCKET[1:], "Key": "key"})
+    for name in ("Cache-Control", "Content-Disposition", "Content-Encoding", "Content-Language"):
+        assert from_url("PUT", f"{url}&{name}=a", (), b"x").send(nodes.address(1)).status == 200
+        assert nodes.request(1, "HEAD", KEY).headers[name.lower()] == "a"
+
+
 @fixed_by("signed-requests", passes_unpatched=True, gate=True, **SERVER)
 def test_headers_of_browsers_and_proxies_need_no_signature(nodes: Nodes) -> None:
     must(nodes.put(1, BUCKET, b""))

@@ -16,6 +16,11 @@ var errAccountFileTaken = AdminError{
 	Message: "Another account has this name, except for its slashes",
 }
 
+var errOddName = AdminError{
+	Code: "XMinioAdminInvalidArgument", StatusCode: http.StatusBadRequest,
+	Message: "A name cannot have a leading, trailing or doubled slash, a part . or .., or more than 250 bytes. An access key cannot begin with tls: or custom:",
+}
+
 // isCanonicalName says whether a name is the only one that leads to its file.
 func isCanonicalName(name string) bool {
 	return IsValidObjectName(name) && !strings.HasPrefix(name, SlashSeparator)
@@ -79,7 +84,7 @@ func (iamOS *IAMObjectStore) checkAttachmentFile(ctx context.Context, name strin
 	case isCanonicalName(name+".json") || iamOS.usersSysType != MinIOUsersSysType:
 		return nil
 	case isGroup:
-		return errRecordName
+		return errOddName
 	case userType == regUser:
 		return iamOS.loadUser(ctx, name, regUser, map[string]UserIdentity{})
 	}

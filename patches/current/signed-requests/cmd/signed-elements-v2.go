@@ -47,8 +47,9 @@ func checkElementsV2(r *http.Request) *APIError {
 		case strings.HasPrefix(lower, "x-amz-"), lower == "content-type", lower == "content-md5":
 			covered = len(values) == 1 && moveToHeader(r.Header, name, values[0])
 			moved = append(moved, name)
-		case isInstruction(name), slices.Contains(supportedHeaders, lower), supportedHeadGetReqParams[lower] != "":
-			// Handlers take metadata and response headers from the query, in any case of letters.
+		case isInstruction(name), supportedHeadGetReqParams[lower] != "":
+			// Handlers take metadata and response headers from the query, in any case of letters. Cache-Control
+			// and its like pass, because they need no signature as headers either, and SDKs move them here.
 			covered = false
 		case isLink && name == "metadata":
 			// It adds the metadata and tags of all objects to a listing.
