@@ -572,7 +572,7 @@ advisories:
   - id: ORACLE1-2027-001
     aliases: []
     severity: critical
-    title: One S3 Select query ends a node, without credentials if a bucket is public
+    title: One S3 Select query ends a node, also on a public bucket
     fixed_in: []
     covered_by: []
   - id: ORACLE1-2027-002
@@ -584,13 +584,13 @@ advisories:
   - id: ORACLE1-2027-003
     aliases: []
     severity: critical
-    title: A copy, a batch job or a listing's token reaches the server's own files
+    title: A copy, batch job or listing's token reaches the server's own files
     fixed_in: []
     covered_by: []
   - id: ORACLE1-2027-004
     aliases: []
     severity: high
-    title: An old secret works on under another spelling of its name, and a new access key can replace another account
+    title: Another spelling of a name keeps an old secret, or replaces an account
     fixed_in: []
     covered_by: []
   - id: ORACLE1-2027-005
@@ -602,7 +602,7 @@ advisories:
   - id: ORACLE1-2027-006
     aliases: []
     severity: high
-    title: A form, a copy, an archive or a batch job passes a policy that refuses a plain request
+    title: Forms, copies, archives and batch jobs pass a policy
     fixed_in: []
     covered_by: []
   - id: ORACLE1-2027-007
@@ -620,7 +620,7 @@ advisories:
   - id: ORACLE1-2027-009
     aliases: []
     severity: critical
-    title: An Allow of the action "*" on one bucket grants all buckets and the admin API
+    title: An Allow of the action "*" on one bucket grants everything
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
@@ -1246,7 +1246,7 @@ integrity_faults:
     covered_by: []
   - id: DATA-193
     severity: medium
-    title: A key that contains __XLDIR__/ is stored, but not listed
+    title: A key that contains the drives' suffix for folders is not listed
     fixed_in: []
     covered_by: []
   - id: DATA-194

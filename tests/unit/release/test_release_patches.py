@@ -149,7 +149,7 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
         "CVE-2025-68470",
     }
     upstream = releases.builds(catalogue, DEFAULT, [])
-    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 42
+    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 51
 
 
 def test_patches_apply_only_to_releases_built_from_source(role, patch):
@@ -176,7 +176,7 @@ def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert plan["problems"] == [] and plan["previous"] == DEFAULT
-    assert sum(line.startswith("fixed") for line in plan["lines"]) == 40
+    assert sum(line.startswith("fixed") for line in plan["lines"]) == 49
     older = f"{DEFAULT}.oracle1.01234567"
     plan = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
     assert plan["problems"] == []
@@ -198,6 +198,8 @@ def policy(actions, *resources):
         (policy("s3:*", "b/*"), "the settings of b"),
         (policy("s3:*", "b", "b/*"), None),
         (policy("s3:*", "*"), None),
+        (policy("*", "b", "b/*"), 'the action "*" only on its Resource'),
+        (policy("*", "*"), None),
         (policy("s3:PutObject", "b/*"), None),
     ],
 )
@@ -276,7 +278,7 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, patch):
     found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
     assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
     assert "faults DATA-2, DATA-4, " in found["warnings"][0]
-    assert len(open_in(role, built)) == 41
+    assert len(open_in(role, built)) == 50
 
 
 def test_default_minio_build_fixes_all_known_data_loss_bugs(role):

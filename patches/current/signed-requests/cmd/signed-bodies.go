@@ -5,16 +5,20 @@ package cmd
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/rand"
 	"io"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"github.com/minio/minio/internal/disk"
 	"github.com/minio/minio/internal/etag"
 	"github.com/minio/minio/internal/hash"
 	xhttp "github.com/minio/minio/internal/http"
@@ -102,19 +106,30 @@ func untarVerified(ctx context.Context, r *http.Request, archive io.Reader, put 
 	return untar(ctx, archive, put, o)
 }
 
-// spoolFile creates a file without a name on one of this node's drives.
+// spoolFile creates a file without a name on this node's drive with the most room.
 func spoolFile() (*os.File, error) {
 	globalLocalDrivesMu.RLock()
 	drives := cloneDrives(globalLocalDrivesMap)
 	globalLocalDrivesMu.RUnlock()
+	free := map[string]uint64{}
 	for _, drive := range drives {
 		if drive == nil || !drive.IsOnline() {
 			continue
 		}
-		if file, err := os.CreateTemp(filepath.Join(drive.Endpoint().Path, minioMetaTmpBucket), "archive"); err == nil {
+		if info, err := disk.GetInfo(drive.Endpoint().Path, false); err == nil {
+			free[drive.Endpoint().Path] = info.Free
+		}
+	}
+	var failure error = InsufficientWriteQuorum{}
+	for _, path := range slices.SortedFunc(maps.Keys(free), func(a, b string) int { return cmp.Compare(free[b], free[a]) }) {
+		file, err := os.CreateTemp(filepath.Join(path, minioMetaTmpBucket), "archive")
+		if err == nil {
 			os.Remove(file.Name())
 			return file, nil
 		}
+		if isSysErrNoSpace(err) {
+			failure = StorageFull{}
+		}
 	}
-	return nil, InsufficientWriteQuorum{}
+	return nil, failure
 }
