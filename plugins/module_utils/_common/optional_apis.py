@@ -14,7 +14,7 @@ TITLES = {"select": "S3 Select", "fanout": "fan-out uploads", "zip": "ZIP browsi
 # Their labels in the metrics. Other builds count fan-out uploads as forms and ZIP browsing as
 # reads, so their metrics show only S3 Select.
 _LABELS = {"selectobjectcontent": "select", "fanout": "fanout", "zip": "zip"}
-_SAMPLE = re.compile(r'^minio_s3_requests_total[{]api="(\w+)".* (\S+)$', re.MULTILINE)
+_SAMPLE = re.compile(r'^minio_s3_requests_total.api="(\w+)".* (\S+)$', re.MULTILINE)
 
 
 def count(metrics: str) -> dict[str, int]:
