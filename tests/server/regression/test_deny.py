@@ -184,10 +184,9 @@ def test_actions_and_conditions_mean_what_they_mean_on_aws(nodes):
     upload = must(nodes.request(1, "POST", key, {"uploads": ""}, demanded)).one("UploadId")
     part = nodes.upload_part(1, key, upload, 1, b"x")
     assert (part.status, nodes.complete_upload(1, key, upload, part.etag).status) == (200, 200)
-    assert (post(nodes, bucket, "a", demanded), post(nodes, bucket, "a", {}, demanded)) == (
-        204,
-        403,
-    )
+    # A form's HTTP headers are not signed, so one cannot stand in for a field.
+    assert post(nodes, bucket, "a", {}, demanded) == 400
+    assert (post(nodes, bucket, "a", demanded), post(nodes, bucket, "a", {})) == (204, 403)
 
     deny(nodes, bucket, "s3:PutObject", "/kept/*")
     for folder, expected in (("free", 200), ("kept", 403)):
