@@ -217,13 +217,21 @@ def _changed_pairs(pairs: Pairs, additions: dict[str, str]) -> Iterator[tuple[st
             yield f"{change} {name}", pairs[:at] + new + pairs[at + 1 :]
 
 
+# Anybody can add these as headers. Version 2 cannot sign them in the query either, where SDKs put them.
+OPEN_IN_V2 = ("cache-control", "content-disposition", "content-encoding", "content-language")
+
+
 def changes(request: Request) -> Iterator[tuple[str, Request]]:
     """Yield each change of one element of a signed request, with its description."""
     for change, headers in _changed_pairs(request.headers, INSTRUCTIONS):
         yield f"header: {change}", replace(request, headers=headers)
     stored = {name: "1" for name in HEADERS if not name.startswith("x-")} | VALUES
     other_case = {name.title(): "text/html" for name in PARAMETERS if name.startswith("response-")}
-    for additions in (PARAMETERS | stored, other_case):
+    in_query = {name: text for name, text in stored.items() if name not in OPEN_IN_V2}
+    is_v2 = "AWSAccessKeyId" in dict(request.query) or any(
+        text.startswith("AWS ") for _name, text in request.headers
+    )
+    for additions in (PARAMETERS | (in_query if is_v2 else stored), other_case):
         for change, query in _changed_pairs(request.query, additions):
             if additions is not other_case or change.startswith("add"):
                 yield f"query: {change}", replace(request, query=query)
