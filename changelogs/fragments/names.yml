@@ -19,6 +19,6 @@ bugfixes:
     server - keys that contain ``__XLDIR__/`` are listed.
 breaking_changes:
   - >-
-    server - new users, access keys, groups and policies cannot have a leading, trailing or doubled slash. Existing accounts keep working. In a
-    manifest, name such a group or policy as the server lists it. Replace an access key that has a segment ``.`` or ``..``, because it stops
-    working.
+    server - an account signs only under its stored name, and new names cannot have a leading, trailing or doubled slash. The modules drop
+    such slashes, so before you update, make the clients of a manifest's ``/app`` sign as ``app``. Replace an access key that has a segment
+    ``.`` or ``..``, because it stops working.

@@ -72,7 +72,9 @@ def test_prune_keeps_listed_users_and_policies_whose_names_have_extra_slashes(
     server.restart()
     again = run("apply", desired)
     assert again["counts"]["unchanged"] == again["counts"]["total"] == 5, again
-    assert server.signs("/app", SECRET) and server.signs("a//key", SECRET)
+    # An account has one name, the one that the server lists.
+    assert server.signs("app", SECRET) and server.signs("a/key", SECRET)
+    assert not server.signs("/app", SECRET)
 
 
 @pytest.mark.parametrize("other", ["/readers", "readers/", "./readers", "readers "])
