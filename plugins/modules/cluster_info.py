@@ -546,6 +546,7 @@ info:
       description:
         - Requests since the servers' start, for each of C(select), C(fanout) and C(zip) that has
           any. Only the default build counts the last two.
+        - Null if the account lacks the permission C(admin:Prometheus).
       returned: when O(gather) has V(optional_apis)
       type: dict
       version_added: 3.0.0

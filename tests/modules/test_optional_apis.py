@@ -29,6 +29,9 @@ def test_requests_to_optional_apis_are_counted(tmp_path, build, counts):
         connection = {"endpoint": nodes.url(1), "access_key": ACCESS_KEY, "secret_key": SECRET_KEY}
         found = execute("cluster_info", {**connection, "gather": ["optional_apis"]}, False)
         assert found["info"] == {"optional_apis": counts}
+        nodes.mc(1, "admin", "user", "add", "s3", "nobody", SECRET_KEY)
+        unknown = {**connection, "access_key": "nobody", "gather": ["optional_apis"]}
+        assert execute("cluster_info", unknown, False)["info"] == {"optional_apis": None}
         port = nodes.address(1).partition(":")[2]
         environment = {**nodes.environment, "MINIO_OPTS": f"--address :{port} --json"}
         assert optional_apis.count(metrics.read("http", environment)) == counts

@@ -317,6 +317,12 @@ def _tiers(client: Client) -> list[dict[str, Any]]:
     return sorted(result, key=lambda tier: tier["name"])
 
 
+def _optional_apis(client: Client) -> dict[str, int] | None:
+    """Return None if the account may not read the metrics, which is not the same as no requests."""
+    metrics = client.metrics()
+    return optional_apis.count(metrics) if metrics else None
+
+
 # Maps each choice of the module's `gather` option to the function that fetches that information.
 GATHER: dict[str, Callable[[Client], dict[str, Any]]] = {
     "cluster": lambda client: shape(
@@ -328,7 +334,7 @@ GATHER: dict[str, Callable[[Client], dict[str, Any]]] = {
     "usage": lambda client: {"bucket_usage": _bucket_usage(client)},
     "tiers": lambda client: {"tiers": _tiers(client)},
     "buckets": lambda client: {"buckets": sorted(BUCKET.names(client))},
-    "optional_apis": lambda client: {"optional_apis": optional_apis.count(client.metrics())},
+    "optional_apis": lambda client: {"optional_apis": _optional_apis(client)},
 }
 SPEC: dict[str, dict[str, Any]] = {
     "gather": {"type": "list", "elements": "str", "choices": list(GATHER), "default": ["cluster"]}

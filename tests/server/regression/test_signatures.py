@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whoever changes one element of a signed request gets an error, or the effect that the signer asked for."""
+"""A signed request with one changed element gets an error, or has the effect that the signer asked for."""
 
 from __future__ import annotations
 
