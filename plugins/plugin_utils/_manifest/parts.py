@@ -10,7 +10,10 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.oracle1.minio.plugins.module_utils._engine.canonical import text
+from ansible_collections.oracle1.minio.plugins.module_utils._engine.canonical import (
+    stored_name,
+    text,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest import manifest
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.versions import some
@@ -87,8 +90,8 @@ def problems(parts: Mapping[str, Any], warnings: bool = False) -> list[str]:
         return [str(error)]
 
 
-def accounts(parts: Mapping[str, Any]) -> dict[str, str]:
-    """Map each account in the manifest to its explicit secret key, or to "" if it has none.
+def accounts(parts: Mapping[str, Any]) -> dict[str, dict[str, str]]:
+    """Map each account in the manifest to its access key, and its explicit secret key or "".
 
     Accounts are named as in the lookup oracle1.minio.secret. See read() for the input format.
     """
@@ -98,4 +101,10 @@ def accounts(parts: Mapping[str, Any]) -> dict[str, str]:
         f"service_account:{entry.get('access_key')}": entry
         for entry in whole.get("service_accounts") or []
     }
-    return {unescaped(name): str(entry.get("secret_key") or "") for name, entry in found.items()}
+    return {
+        unescaped(name): {
+            "access_key": stored_name(unescaped(name).partition(":")[2]),
+            "secret_key": str(entry.get("secret_key") or ""),
+        }
+        for name, entry in found.items()
+    }

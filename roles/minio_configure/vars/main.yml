@@ -23,8 +23,8 @@ __minio_configure_logins:
 __minio_configure_grafana: "{{ minio_grafana_admin_password | default(lookup('oracle1.minio.secret', 'grafana')) }}"
 __minio_configure_credential: >-
   {{ __minio_configure_logins[minio_credentials] if minio_credentials in __minio_configure_logins else
-  {'endpoint': minio_api_endpoint, 'access_key': minio_credentials | split(':', 1) | last, 'ca': __minio_ca,
-  'secret_key': __minio_configure_accounts[minio_credentials] or lookup('oracle1.minio.secret', minio_credentials)} }}
+  {'endpoint': minio_api_endpoint, 'access_key': __minio_configure_accounts[minio_credentials].access_key, 'ca': __minio_ca,
+  'secret_key': __minio_configure_accounts[minio_credentials].secret_key or lookup('oracle1.minio.secret', minio_credentials)} }}
 __minio_configure_region: "{{ minio_server_settings | oracle1.minio.site_region(__minio_configure_parts | combine(__minio_manifest_file)) }}"
 __minio_configure_folder: >-
   {{ __minio_configure_credential | oracle1.minio.client_files(name=minio_credentials, path=minio_credentials_dir,

@@ -27,8 +27,8 @@ ARGUMENTS = {
 def test_credentials_playbook_writes_client_files_without_printing_the_secret_key(tmp_path):
     secret = "a-secret-nobody-may-see"
     variables = {
-        "minio_configure_manifest": {"users": [{"name": "app", "secret_key": secret}]},
-        "minio_credentials": "user:app",
+        "minio_configure_manifest": {"users": [{"name": "/app", "secret_key": secret}]},
+        "minio_credentials": "user:/app",
         "minio_credentials_dir": "app-s3",
     }
     (tmp_path / "variables.json").write_text(json.dumps(variables))
@@ -39,7 +39,8 @@ def test_credentials_playbook_writes_client_files_without_printing_the_secret_ke
     folder = tmp_path / "app-s3"
     assert not [path for path in (folder, *folder.rglob("*")) if path.stat().st_mode & 0o077]
     data = json.loads((folder / "kubernetes-secret.json").read_text())["stringData"]
-    assert data["AWS_SECRET_ACCESS_KEY"] == secret
+    # The server knows the account only without the slash.
+    assert (data["AWS_ACCESS_KEY_ID"], data["AWS_SECRET_ACCESS_KEY"]) == ("app", secret)
     assert data["AWS_ENDPOINT_URL"] == "https://192.0.2.11:9000"
     assert data["ca.crt"] == (folder / "ca.crt").read_text()
 
