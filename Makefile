@@ -5,7 +5,7 @@ SCENARIO ?= default
 # CI images often set this. .venv is installed without bytecode, so Ansible would recompile on every start.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help demo demo-down test test-release test-nightly test-status test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race upstream arm64 molecule resilience tools lab docs reference module release lock bundle execution-environment venv
+.PHONY: help demo demo-down test test-release test-nightly test-status test-fast lint sanity unit meta integration clients sso checker server-tree server-patches server-check server-race fork-commits upstream arm64 molecule resilience tools lab docs reference module release lock bundle execution-environment venv
 
 help:  ## Show the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 16
@@ -55,6 +55,9 @@ server-check: lab  ## Run gofmt, go vet and our Go tests with -race, on build/se
 
 server-race: lab  ## Build build/minio-race, the patched server with Go's race detector
 	@$(RUN) python -m patches.tools race
+
+fork-commits: venv  ## List the commits of the fork Silo that have no verdict yet: make fork-commits FORK=PATH-OF-A-CLONE
+	@$(RUN) python -m patches.tools.fork $(if $(FORK),"$(FORK)")
 
 molecule: $(if $(filter default rocky% ubuntu%,$(SCENARIO)),lab,tools)  ## Run one Molecule scenario: make molecule SCENARIO=default
 	@$(RUN) python -m tests.run molecule-$(SCENARIO)
