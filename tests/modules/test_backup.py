@@ -24,7 +24,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.initial_
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.bucket import rebuilt
 from tests.support import ROOT
-from tests.support.builds import unpatched
+from tests.support.builds import released, unpatched
 from tests.support.collection.modules import runner
 from tests.support.endpoint import ACCESS_KEY, SECRET_KEY
 from tests.support.server import running
@@ -288,6 +288,10 @@ def test_restored_rule_of_999999_days_deletes_nothing_and_is_named(
         assert result["restore"]["problems"] == []
         assert "expire_days is 999999" in str(result["warnings"])
         assert 'rule-id="keep"' in s3.get_object(Bucket="archive", Key="key")["Expiration"]
+    with running(tmp_path / "old", executable=released("2.0.0")) as old:
+        told = runner(old)("restore", desired)["msg"]
+        assert "needs an update first" in told and "expire_days is 999999" in told
+        assert old.boto3().list_buckets()["Buckets"] == []
 
 
 def test_restore_reports_cors_rules_that_an_unpatched_server_cannot_store(

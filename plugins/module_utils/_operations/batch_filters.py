@@ -10,10 +10,8 @@ from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotPossible
-from .pool import UNSAFE_BUILDS
+from . import builds
 
-# The patched builds of 1.1.0 to 1.5.0 lack the patch batch-filters.
-FAULTY_BUILDS = (*UNSAFE_BUILDS, "7263f087")
 # Other builds look for these in the stored metadata, which need not have them.
 DERIVED_HEADERS = ("x-amz-server-side-encryption", "x-amz-storage-class")
 HEADERS = (
@@ -37,13 +35,11 @@ def check_filters(client: Client, kind: str, definition: Mapping[str, Any]) -> N
     faults = [fault for wanted in filters for fault in _faults(kind, definition, wanted)]
     if not faults:
         return
-    for server in client.admin("GET", "info", attempt="read the nodes' builds").json()["servers"]:
-        build = server.get("commitID", "").partition(".oracle1.")[2]
-        if server.get("state") == "online" and build in ("", *FAULTY_BUILDS):
+    for server in builds.servers(client):
+        if builds.is_older(server, builds.UP_TO_1_5_0):
             raise NotPossible(
                 f"{server['endpoint']} runs a build that {faults[0]} (DATA-122); change the "
-                "filter, or update to the default build: "
-                "ansible-playbook oracle1.minio.upgrade -i INVENTORY",
+                f"filter, or update to the default build: {builds.UPDATE}",
                 attempt=attempt,
             )
 

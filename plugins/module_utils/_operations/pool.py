@@ -13,6 +13,7 @@ from .._api.client import NEVER, Client
 from .._api.errors import NotKept, NotPossible, Problem, Rejected
 from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
+from . import builds
 
 NO_REBALANCE = {"state": "none", "id": "", "objects": 0, "versions": 0, "bytes": 0}
 OF_ONE_POOL = ("decommission", "cancel_decommission", "recommission")
@@ -31,8 +32,6 @@ RULES: dict[str, Any] = {"required_if": [("action", name, ["pool"]) for name in 
 STOPPED = ("canceled", "failed")
 # MinIO rebalances a pool only if it is over 5 percentage points fuller than the whole cluster.
 TOLERANCE = 0.05
-# A patched build reports COMMIT.oracle1.HASH. Those of 1.1.0 to 1.4.0 still lose data in a move.
-UNSAFE_BUILDS = ("d74f2a11", "bacb0965", "70d6e46b", "67161c85")
 
 
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
@@ -143,19 +142,17 @@ def _end_broken_rebalance(client: Client, there: Mapping[str, Any]) -> None:
 
 def _require_safe_moves(client: Client, attempt: str) -> None:
     """Fail unless every node reports a build that moves objects without loss."""
-    servers = client.admin("GET", "info", attempt="read the nodes' builds").json()["servers"]
+    servers = builds.servers(client)
     if silent := [server["endpoint"] for server in servers if server.get("state") != "online"]:
         raise NotPossible(
             f"the build of {', '.join(silent)} is unknown; bring every node online first",
             attempt=attempt,
         )
     for server in servers:
-        build = server.get("commitID", "").partition(".oracle1.")[2]
-        if not build or build in UNSAFE_BUILDS:
+        if builds.is_older(server, builds.UP_TO_1_4_0):
             raise NotPossible(
                 f"{server['endpoint']} runs a build that can lose data in a move (commit "
-                f"{server.get('commitID')}); update first, to the default build: "
-                "ansible-playbook oracle1.minio.upgrade -i INVENTORY",
+                f"{server.get('commitID')}); update first, to the default build: {builds.UPDATE}",
                 attempt=attempt,
             )
 

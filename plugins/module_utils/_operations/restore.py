@@ -29,7 +29,7 @@ from .._manifest.snapshot import unpack
 from .._resources.bucket import cors, lifecycle, rebuilt
 from .._resources.bucket.facets import FACETS
 from .._resources.bucket.rules import elements
-from . import iam_import
+from . import builds, iam_import
 
 SPEC: dict[str, dict[str, Any]] = {
     "archive": {"type": "path", "required": True},
@@ -273,6 +273,14 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     identities, buckets = archive.identities, archive.buckets
     if there:
         rebuilt.refuse_import(client, buckets)
+    overflows = _overflows(buckets)
+    for server in builds.servers(client) if overflows else ():
+        if builds.is_older(server, builds.UP_TO_2_0_0):
+            raise NotPossible(
+                f"{server['endpoint']} runs a build that needs an update first ({builds.UPDATE}). "
+                f"In the backup, {overflows[0]}",
+                attempt="restore the backup",
+            )
     replicating = sorted(
         name
         for name, files in buckets.items()
@@ -311,7 +319,7 @@ def prepare(client: Client, params: Mapping[str, Any]) -> Step:
         waits = any(one.endswith(RESTART) or " notification: " in one for one in problems)
         return True, {**value, "problems": problems, "restart_needed": waits}
 
-    return Step(True, value, act, warnings=(*archive.warnings, *_overflows(buckets)))
+    return Step(True, value, act, warnings=(*archive.warnings, *overflows))
 
 
 def _overflows(buckets: Mapping[str, Mapping[str, bytes]]) -> list[str]:
