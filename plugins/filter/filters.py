@@ -52,6 +52,7 @@ FILTERS = {
     "host_is_member": "plugin_utils._host.plan.is_member",
     "host_services": "plugin_utils._host.plan.services",
     "integrity_faults": "plugin_utils._server.releases.integrity_faults",
+    "lacking_fixes": "plugin_utils._server.releases.lacking_fixes",
     "lb_layout": "plugin_utils._network.lb_layout.layout",
     "lb_node_status": "plugin_utils._network.lb_layout.node_status",
     "lb_up_to": "plugin_utils._network.lb_layout.up_to",

@@ -62,7 +62,7 @@ preflight minio_preflight:
   - [minio_preflight_clock_skew, 20, failure, not Nothing was changed, skewed]
   - [minio_preflight_keep_master_secret, true, failure, not Nothing was changed, stray_master blank limit]
   - [minio_preflight_key_moved, true, failure, not Nothing was changed, encrypted other_kms limit]
-  - [minio_preflight_accept_advisories, [DATA-38], debug.msg, not DATA-38, unpatched limit]
+  - [minio_preflight_accept_advisories, [DATA-25], debug.msg, not DATA-25, unpatched limit]
 
 monitoring minio_preflight:
   - [minio_forget_hosts, [gone], add_host.name, not gone, host_gone]

@@ -25,6 +25,8 @@ GO_VERSION = "1.27.5"
 # Prefix of the ids of known MinIO bugs that lose or corrupt data, such as DATA-1. Ids without this
 # prefix are security advisories.
 FAULT = "DATA-"
+# The rows of a table of advisories that is not whole.
+SHOWN = 5
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._+-]*")
@@ -249,15 +251,27 @@ def describe(
     return result
 
 
-def table(advisories: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Format advisories as an aligned text table: id, severity, mitigation, title."""
+def worst_first(advisories: Iterable[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+    """Sort by severity, and within it put those first that nothing mitigates."""
+    ranks = {"critical": 0, "high": 1, "unrated": 2, "medium": 3}
+    return sorted(advisories, key=lambda a: (ranks.get(a["severity"], 4), bool(a["covered_by"])))
+
+
+def table(advisories: Sequence[Mapping[str, Any]], whole: bool = True) -> list[str]:
+    """Format advisories as an aligned text table: id, severity, mitigation, title.
+
+    Unless `whole`, the table has only the worst, and a count of the others.
+    """
+    shown = worst_first(advisories)[: None if whole else SHOWN]
     rows = [("id", "severity", "covered by", "what")]
     rows += [
-        (a["id"], a["severity"], ", ".join(a["covered_by"]) or "nothing", a["title"])
-        for a in advisories
+        (a["id"], a["severity"], ", ".join(a["covered_by"]) or "nothing", a["title"]) for a in shown
     ]
     widths = [max(len(row[column]) for row in rows) for column in range(3)]
-    return [
+    lines = [
         "  ".join([*(cell.ljust(width) for cell, width in zip(row, widths)), row[3]])
         for row in rows
     ]
+    if more := len(advisories) - len(shown):
+        lines.append(f"and {more} more; preflight.yml -v lists all")
+    return lines

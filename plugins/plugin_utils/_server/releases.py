@@ -17,6 +17,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._release.catalogue i
     parse,
     resolve,
     table,
+    worst_first,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.strict import (
     read_more_strictly,
@@ -161,16 +162,18 @@ def advisories(
     described: Sequence[Mapping[str, Any]],
     accepted: Sequence[str] = (),
     exceptions: Sequence[str] = (),
+    whole: bool = True,
 ) -> dict[str, Any]:
     """List the security advisories that affect a release, as data (`open`) and text (`lines`).
 
     `described`: all advisories, with id, aliases, severity, title, fixed_in and covered_by.
     `accepted`: IDs or aliases to leave out.
     `exceptions`: names of the nginx rules from which some clients are exempt.
+    `whole`: whether the text has them all, or only the worst.
     """
     entry = resolve(parse(catalogue), component, release)
     found = describe(entry.advisories, described, accepted, exceptions)
-    return {"open": found, "lines": table(found)}
+    return {"open": found, "lines": table(found, whole)}
 
 
 def integrity_faults(
@@ -178,18 +181,54 @@ def integrity_faults(
     release: str,
     described: Sequence[Mapping[str, Any]],
     accepted: Sequence[str] = (),
+    whole: bool = True,
 ) -> dict[str, Any]:
-    """List a MinIO release's known data loss bugs, as data (`open`), text and `warnings`."""
+    """List a MinIO release's known data loss bugs, as data (`open`) and text (`lines`)."""
     entry = resolve(parse(catalogue), "server", release)
     names = [item["id"] for item in described if entry.is_affected(item["id"])]
     found = describe(names, described, accepted)
-    # Warn even about bugs that this collection works around: only a MinIO patch fully fixes them.
-    warning = (
-        f"{release} is not known to fix the data integrity faults "
-        f"{', '.join(item['id'] for item in found)}: it can lose acknowledged writes or return "
-        'wrong data. The default build fixes them (docs/patches.md, "Data integrity faults")'
-    )
-    return {"open": found, "lines": table(found), "warnings": [warning] if found else []}
+    return {"open": found, "lines": table(found, whole)}
+
+
+def lacking_fixes(
+    hosts: Iterable[Mapping[str, Any]],
+    catalogue: Sequence[Mapping[str, Any]],
+    release: str,
+    known: Mapping[str, Sequence[Mapping[str, Any]]],
+    accepted: Sequence[str] = (),
+) -> list[str]:
+    """Return one warning for each build that lacks fixes: the chosen one, and those that run.
+
+    `hosts`: the results of the module host_facts. `known`: the content of releases.yml.
+    """
+    entries, warnings = parse(catalogue), []
+    running = {(host.get("facts") or {}).get("running_release") or release for host in hosts}
+    for name in (release, *sorted(running - {release})):
+        # A build that the catalogue does not know may have any patches.
+        if not (entry := entries.get(("server", name))):
+            continue
+        faults = [item["id"] for item in known["integrity_faults"] if entry.is_affected(item["id"])]
+        # A mitigation makes a data integrity fault rarer, but only a patch fixes it.
+        data = describe(faults, known["integrity_faults"], accepted)
+        exposed = [
+            item
+            for item in describe(entry.advisories, known["advisories"], accepted)
+            if not (item["covered_by"] or item.get("no_patch"))
+        ]
+        if not (found := worst_first([*exposed, *data])):
+            continue
+        worst = "; ".join(f"{item['id']} ({item['title']})" for item in found[:3])
+        warnings.append(
+            f"{'the chosen' if name == release else 'the running'} build {name} lacks fixes: "
+            f"{len(exposed)} for vulnerabilities that nothing covers, and {len(data)} for data "
+            f"integrity faults. The worst: {worst}. "
+            + (
+                "The default build has them all (docs/patches.md)"
+                if name == release
+                else "upgrade.yml --check lists what the update fixes"
+            )
+        )
+    return warnings
 
 
 def _changes(

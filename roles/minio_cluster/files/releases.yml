@@ -207,7 +207,7 @@ catalogue:
     release: RELEASE.2026-11-12T00-00-00Z
     version: "2026-11-12T00:00:00Z"
     tagged: true
-    note: The maintained fork, with every advisory of its own fixed. The note on the previous Silo release also applies.
+    note: The maintained fork. The note on its first release here also applies.
     commit: 44e848fedf8c
     downloads:
       - architecture: amd64
@@ -219,6 +219,69 @@ catalogue:
         urls:
           - https://github.com/pgsty/silo/releases/download/RELEASE.2026-11-12T00-00-00Z/silo_20261112000000.0.0_linux_arm64.tar.gz
         sha256: ae4b1aec3481751fb50980b8074773bcc64e2ce388eb150fa10336ad808a62f3
+        member: silo
+    advisories: []
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+
+  - component: server
+    distribution: silo
+    release: RELEASE.2026-12-07T07-00-00Z
+    version: "2026-12-07T07:00:00Z"
+    tagged: true
+    note: The maintained fork. The note on its first release here also applies.
+    commit: ce33110a0f5b
+    downloads:
+      - architecture: amd64
+        urls:
+          - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-07T07-00-00Z/silo_20261207070000.0.0_linux_amd64.tar.gz
+        sha256: 8667a204e198a8f5fa08d1a006dd5016ae7a44e48307c50eb4dcb56153e5e9ed
+        member: silo
+      - architecture: arm64
+        urls:
+          - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-07T07-00-00Z/silo_20261207070000.0.0_linux_arm64.tar.gz
+        sha256: 106732f4e7b746cbb44ed7f28218e36b7dc25b3c80cf1062a9a66b557163b9da
+        member: silo
+    advisories: []
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+
+  - component: server
+    distribution: silo
+    release: RELEASE.2026-12-16T00-00-00Z
+    version: "2026-12-16T00:00:00Z"
+    tagged: true
+    note: The maintained fork. The note on its first release here also applies.
+    commit: 863e1f307ed2
+    downloads:
+      - architecture: amd64
+        urls:
+          - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-16T00-00-00Z/silo_20261216000000.0.0_linux_amd64.tar.gz
+        sha256: 48145b42e519e1e0e60335e84780b490597825ca72c9ba324dc8e90cacbf61e5
+        member: silo
+      - architecture: arm64
+        urls:
+          - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-16T00-00-00Z/silo_20261216000000.0.0_linux_arm64.tar.gz
+        sha256: 6625d50fe1468ecbf73a7fa3a9d0450962ae4f354eb99e31aeacc90b9e6446fb
+        member: silo
+    advisories: []
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+
+  - component: server
+    distribution: silo
+    release: RELEASE.2026-12-26T00-00-00Z
+    version: "2026-12-26T00:00:00Z"
+    tagged: true
+    note: The maintained fork. The note on its first release here also applies.
+    commit: a5b4d63c3efe
+    downloads:
+      - architecture: amd64
+        urls:
+          - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-26T00-00-00Z/silo_20261226000000.0.0_linux_amd64.tar.gz
+        sha256: 0bafbd915303b74e4b2fe46980fb2bd3d4aa4e3320a6066600cdc69cc8be6cf1
+        member: silo
+      - architecture: arm64
+        urls:
+          - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-26T00-00-00Z/silo_20261226000000.0.0_linux_arm64.tar.gz
+        sha256: e2f8550f963c46a87441800627b5eb79788a5813b7122e29ed96b3c8a3a82fd4
         member: silo
     advisories: []
     fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
@@ -291,6 +354,25 @@ catalogue:
         urls:
           - https://github.com/pgsty/mc/releases/download/RELEASE.2026-11-12T00-00-00Z/mcli_20261112000000.0.0_linux_arm64.tar.gz
         sha256: 4ea59d2f278c96b25e380289fd2ee9bc49faa342687074f031805cb7b34fbe1a
+        member: mcli
+    advisories: []
+
+  - component: client
+    distribution: silo
+    release: RELEASE.2026-12-26T00-00-00Z
+    version: "2026-12-26T00:00:00Z"
+    tagged: true
+    note: The client of the maintained fork, mcli.
+    downloads:
+      - architecture: amd64
+        urls:
+          - https://github.com/pgsty/mc/releases/download/RELEASE.2026-12-26T00-00-00Z/mcli_20261226000000.0.0_linux_amd64.tar.gz
+        sha256: 872266c00d5d0392846d00bc3508fc57d81e16c5b6bfd97ded2168a0c845275a
+        member: mcli
+      - architecture: arm64
+        urls:
+          - https://github.com/pgsty/mc/releases/download/RELEASE.2026-12-26T00-00-00Z/mcli_20261226000000.0.0_linux_arm64.tar.gz
+        sha256: 5c14ed877db07aea262128171c359c99b355bf62403ff6ea618db22253028e58
         member: mcli
     advisories: []
 

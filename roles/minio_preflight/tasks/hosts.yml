@@ -6,7 +6,7 @@
       addresses=__minio_preflight_addresses,
       variable_warnings=__minio_preflight_variables.warnings + __minio_preflight_manifest | oracle1.minio.manifest_problems(warnings=true)
       + __minio_preflight_unheard + __minio_duplicates.warnings,
-      fault_warnings=__minio_preflight_faults.warnings, ca_problems=__minio_preflight_ca_problems,
+      fault_warnings=__minio_preflight_lacking, ca_problems=__minio_preflight_ca_problems,
       wants_plan=__minio_needs is not defined or not __minio_changing_tags or ansible_verbosity > 0) }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 

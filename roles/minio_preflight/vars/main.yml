@@ -20,10 +20,13 @@ __minio_preflight_known:
 __minio_preflight_advisories: >-
   {{ __minio_release_builds.entries
   | oracle1.minio.advisories('server', __minio_release, __minio_releases.advisories, minio_preflight_accept_advisories,
-                             minio_lb_exceptions | default({}) | list) }}
+                             minio_lb_exceptions | default({}) | list, ansible_verbosity > 0) }}
 __minio_preflight_faults: >-
   {{ __minio_release_builds.entries
-  | oracle1.minio.integrity_faults(__minio_release, __minio_releases.integrity_faults, minio_preflight_accept_advisories) }}
+  | oracle1.minio.integrity_faults(__minio_release, __minio_releases.integrity_faults, minio_preflight_accept_advisories, ansible_verbosity > 0) }}
+__minio_preflight_lacking: >-
+  {{ __minio_preflight_all_hosts
+  | oracle1.minio.lacking_fixes(__minio_release_builds.entries, __minio_release, __minio_releases, minio_preflight_accept_advisories) }}
 __minio_preflight_advice: >-
   To hide an entry, add its ID to minio_preflight_accept_advisories. For mitigations, see docs/patches.md, "Known vulnerabilities".
 

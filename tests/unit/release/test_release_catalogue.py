@@ -273,8 +273,8 @@ def test_security_advisory_table_shows_severity_and_mitigation_in_aligned_column
     assert advisories(OPEN, "server", RELEASE, DESCRIBED)["lines"] == [
         "id          severity  covered by  what",
         "CVE-2026-1  high      nothing     first",
-        "SN-2026-2   unrated   rule x      second",
         "CVE-2026-3  unrated   nothing     not described in the catalogue",
+        "SN-2026-2   unrated   rule x      second",
     ]
 
 

@@ -277,7 +277,6 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, patch):
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
     assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
-    assert "faults DATA-2, DATA-4, " in found["warnings"][0]
     assert len(open_in(role, built)) == 50
 
 
@@ -285,7 +284,7 @@ def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults)
-    assert found["open"] == [] and found["warnings"] == []
+    assert found["open"] == []
     running = {"minio1": f"{DEFAULT}.oracle1.d74f2a11"}
     plan = releases.upgrade(running, built["release"], built["entries"], [], faults=faults)
     fixed = [line.split()[1] for line in plan["lines"] if line.startswith("fixed")]
