@@ -64,6 +64,10 @@ func rejectOddNames(handler http.HandlerFunc) http.HandlerFunc {
 		if code == ErrNone && hasSpaceBE(r.Form.Get(xhttp.VersionID)) {
 			code = ErrInvalidVersionID
 		}
+		if code != ErrNone && r.Method == http.MethodHead {
+			writeErrorResponseHeadersOnly(w, errorCodes.ToAPIErr(code))
+			return
+		}
 		if code != ErrNone {
 			writeErrorResponse(r.Context(), w, errorCodes.ToAPIErr(code), r.URL)
 			return

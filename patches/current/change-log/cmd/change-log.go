@@ -6,6 +6,7 @@ package cmd
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 
 	"github.com/minio/minio/internal/auth"
 	"github.com/minio/minio/internal/event"
+	"github.com/minio/minio/internal/logger"
 	"github.com/minio/pkg/v3/env"
 )
 
@@ -189,4 +191,12 @@ func formReqParams(r *http.Request, cred auth.Credentials) map[string]string {
 	params := extractReqParams(r)
 	params["principalId"], params[changeAccessKey] = cmp.Or(cred.ParentUser, cred.AccessKey), cred.AccessKey
 	return params
+}
+
+// noteFormSigner names the signer of a form in the audit entry.
+func noteFormSigner(ctx context.Context, cred auth.Credentials) {
+	info := logger.GetReqInfo(ctx)
+	info.Lock()
+	defer info.Unlock()
+	info.Cred, info.Owner = cred, cred.AccessKey == globalActiveCred.AccessKey
 }

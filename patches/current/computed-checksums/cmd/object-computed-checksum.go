@@ -10,6 +10,7 @@ import (
 	"net/http"
 
 	"github.com/minio/minio/internal/hash"
+	xhttp "github.com/minio/minio/internal/http"
 )
 
 // computedChecksum is that of the content before compression and encryption. Nil computes nothing.
@@ -60,4 +61,20 @@ func checksumOfCopy(header http.Header, source ObjectInfo) hash.ChecksumType {
 		return checksum.Type
 	}
 	return hash.ChecksumCRC64NVME
+}
+
+// checksumElements are the part of CopyObjectResult that has the checksum.
+type checksumElements struct {
+	ChecksumCRC32, ChecksumCRC32C, ChecksumCRC64NVME, ChecksumSHA1, ChecksumSHA256, ChecksumType string `xml:",omitempty"`
+}
+
+// reportChecksumOfCopy sets the checksum of a new copy as a header, and returns it for the body.
+func reportChecksumOfCopy(w http.ResponseWriter, header http.Header, copied ObjectInfo) checksumElements {
+	header = header.Clone() // The decryption would prefer the key of the source.
+	header.Del(xhttp.AmzServerSideEncryptionCopyCustomerAlgorithm)
+	header.Del(xhttp.AmzServerSideEncryptionCopyCustomerKey)
+	header.Del(xhttp.AmzServerSideEncryptionCopyCustomerKeyMD5)
+	sums, _ := copied.decryptChecksums(0, header)
+	hash.AddChecksumHeader(w, sums)
+	return checksumElements{sums["CRC32"], sums["CRC32C"], sums["CRC64NVME"], sums["SHA1"], sums["SHA256"], sums[xhttp.AmzChecksumType]}
 }

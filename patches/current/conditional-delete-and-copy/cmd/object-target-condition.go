@@ -5,6 +5,7 @@ package cmd
 
 import (
 	"context"
+	"encoding/xml"
 	"net/http"
 	"slices"
 	"strconv"
@@ -17,7 +18,7 @@ import (
 // setTargetCondition hands the conditions of a delete or a copy to the layer that takes the lock.
 func setTargetCondition(opts *ObjectOptions, r *http.Request) {
 	get := r.Header.Get
-	opts.setCondition(get(xhttp.IfMatch), get(xhttp.IfNoneMatch), get("X-Amz-If-Match-Size"), get("X-Amz-If-Match-Last-Modified-Time"))
+	opts.setCondition(listOf(r.Header, xhttp.IfMatch), listOf(r.Header, xhttp.IfNoneMatch), get("X-Amz-If-Match-Size"), get("X-Amz-If-Match-Last-Modified-Time"))
 }
 
 func (opts *ObjectOptions) setCondition(match, noneMatch, size, modified string) {
@@ -42,8 +43,25 @@ func (opts *ObjectOptions) setCondition(match, noneMatch, size, modified string)
 		if _, encrypted := crypto.IsEncrypted(oi.UserDefined); encrypted && len(etag) > 32 {
 			etag = getDecryptedETag(http.Header{}, oi, false)
 		}
-		return match != "" && !isETagEqual(etag, match) || noneMatch != "" && isETagEqual(etag, noneMatch) && !hasExpired(oi)
+		return match != "" && !matchesETag(etag, match) || noneMatch != "" && matchesETagWeakly(etag, noneMatch) && !hasExpired(oi)
 	}
+}
+
+// keyCondition is a condition on a key in DeleteObjects. Only an absent element leaves it empty.
+type keyCondition string
+
+// UnmarshalXML turns an empty, repeated or nested element into a condition that no object meets.
+func (c *keyCondition) UnmarshalXML(d *xml.Decoder, start xml.StartElement) error {
+	var element struct {
+		Text     string     `xml:",chardata"`
+		Children []struct{} `xml:",any"`
+	}
+	err := d.DecodeElement(&element, &start)
+	if *c != "" || element.Text == "" || len(element.Children) > 0 {
+		element.Text = "malformed"
+	}
+	*c = keyCondition(element.Text)
+	return err
 }
 
 func anyConditional(objects []ObjectToDelete) bool {
@@ -57,7 +75,7 @@ func (z *erasureServerPools) deleteMatchingObjects(ctx context.Context, bucket s
 	var invalid []error
 	for i, object := range objects {
 		var condition ObjectOptions
-		condition.setCondition(object.ETag, "", object.Size, object.LastModifiedTime)
+		condition.setCondition(string(object.ETag), "", string(object.Size), string(object.LastModifiedTime))
 		errs[i] = z.checkTargetCondition(ctx, bucket, object.ObjectName, object.VersionID, condition)
 		if isErrObjectNotFound(errs[i]) || isErrVersionNotFound(errs[i]) {
 			errs[i] = PreConditionFailed{}

@@ -105,3 +105,11 @@ func markerIsOnItsWay(fi FileInfo) bool {
 	rules, _ := getReplicationConfig(GlobalContext, fi.Volume)
 	return rules != nil && rules.HasActiveRules(fi.Name, true)
 }
+
+// asItHappened corrects the result for a key that a bulk delete has not found. err is nil, or says that it is absent.
+func asItHappened(result DeletedObject, err error) DeletedObject {
+	if result.idle = err != nil || !result.found && !result.DeleteMarker; result.idle {
+		result.DeleteMarker, result.DeleteMarkerVersionID = false, ""
+	}
+	return result
+}

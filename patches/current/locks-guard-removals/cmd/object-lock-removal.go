@@ -60,20 +60,29 @@ func requestedBypass(ctx context.Context, r *http.Request, replicated bool) lock
 
 // newLockBypass returns the bypass of a replicated delete, or else of a delete with the bypass header.
 // A replication source has checked its own locks. It sends neither that header, nor the release
-// of a legal hold that the delete has overtaken.
+// of a legal hold that the delete has overtaken, but it needs the permissions for them.
 func newLockBypass(replicated bool, may func(ObjectInfo, policy.Action) bool) lockBypass {
 	return func(version ObjectInfo, hold bool) error {
 		var allowed bool
 		if hold {
 			allowed = replicated && version.ReplicationStatus == replication.Replica && may(version, policy.PutObjectLegalHoldAction)
 		} else {
-			allowed = replicated || may(version, policy.BypassGovernanceRetentionAction)
+			allowed = may(version, policy.BypassGovernanceRetentionAction)
 		}
 		if !allowed {
 			return errAuthentication
 		}
 		return nil
 	}
+}
+
+// liftsGovernance says whether a write comes from a replication source that may shorten a GOVERNANCE retention.
+func liftsGovernance(ctx context.Context, r *http.Request, bucket, object string) bool {
+	if !mayHaveLocks(bucket) || !replicates(r, policy.PutObjectAction) {
+		return false
+	}
+	by := writerOf(ctx, r)
+	return by.may(by.args(policy.BypassGovernanceRetentionAction, bucket, object, by.conditions(r.Header)))
 }
 
 // mayHaveLocks says from cached settings whether a removal must read the version first.
@@ -171,7 +180,7 @@ func updateResentReplica(ctx context.Context, store ObjectLayer, version ObjectI
 	update := replicaUpdate{
 		tags: meta[xhttp.AmzObjectTagging], tagsAt: at(opts.ReplicationSourceTaggingTimestamp, TaggingTimestamp),
 		hold: objectlock.GetObjectLegalHoldMeta(meta).Status, holdAt: at(opts.ReplicationSourceLegalholdTimestamp, ObjectLockLegalHoldTimestamp),
-		retention: objectlock.GetObjectRetentionMeta(meta),
+		retention: objectlock.GetObjectRetentionMeta(meta), governed: !opts.LiftsGovernance,
 	}
 	if update.retention.Mode.Valid() { // Only then has the handler checked the permission.
 		update.retentionAt = at(opts.ReplicationSourceRetentionTimestamp, ObjectLockRetentionTimestamp)

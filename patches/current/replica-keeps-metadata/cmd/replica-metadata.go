@@ -55,6 +55,8 @@ type replicaUpdate struct {
 	hold      objectlock.LegalHoldStatus
 
 	tagsAt, retentionAt, holdAt time.Time
+
+	governed bool // The source lacks the permission to bypass GOVERNANCE.
 }
 
 // apply takes each of tags, retention and legal hold unless the stored value is newer.
@@ -71,7 +73,7 @@ func (u replicaUpdate) apply(meta map[string]string, now time.Time) {
 	if u.replacesRetention(meta, now) {
 		longest := objectlock.LongestRetention(meta)
 		setRetention(meta, u.retention.Mode, u.retention.RetainUntilDate.Time)
-		if keepVersions && longest.After(now) && longest.After(u.retention.RetainUntilDate.Time) {
+		if (keepVersions || u.governed) && longest.After(now) && longest.After(u.retention.RetainUntilDate.Time) {
 			objectlock.GovernUntil(meta, longest)
 		}
 		setStamp(meta, ObjectLockRetentionTimestamp, u.retentionAt)
@@ -89,8 +91,8 @@ func (u replicaUpdate) replacesRetention(meta map[string]string, now time.Time) 
 		return binding(u.retention) && u.retention.RetainUntilDate.After(stored.RetainUntilDate.Time)
 	case binding(u.retention):
 		return true
-	case keepVersions && stored.RetainUntilDate.After(now) && u.retention.RetainUntilDate.Before(stored.RetainUntilDate.Time):
-		return false // On a backup site, GOVERNANCE binds the source, too.
+	case (keepVersions || u.governed) && stored.RetainUntilDate.After(now) && u.retention.RetainUntilDate.Before(stored.RetainUntilDate.Time):
+		return false // On a backup site, GOVERNANCE binds every source.
 	case !everSet: // Other builds drop the retention, and keep its time.
 		return u.retention.Mode.Valid()
 	}
@@ -129,6 +131,7 @@ func parseReplicaUpdate(ctx context.Context, r *http.Request, store ObjectLayer,
 	}
 	mode, until, hold, code := checkPutObjectLockAllowed(ctx, r, bucket, object, store.GetObjectInfo)
 	u.retention = objectlock.ObjectRetention{Mode: mode, RetainUntilDate: until}
+	u.governed = !liftsGovernance(ctx, r, bucket, object)
 	u.hold, u.holdAt = hold.Status, sent(xhttp.MinIOSourceObjectLegalHoldTimestamp)
 	// A cleared retention arrives as empty headers. Without them, the source may have lost its own.
 	if objectlock.IsObjectLockRetentionRequested(r.Header) {
