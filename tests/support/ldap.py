@@ -95,7 +95,9 @@ class Directory:
         }
 
     def __enter__(self) -> Directory:
-        slapd = Path(program("slapd", "slapd", "libltdl7", "libodbc2", "libwrap0"))
+        # slapd needs the libldap of its own version, whose package has two names.
+        needed = "libltdl7", "libodbc2", "libwrap0", r"^libldap(-2\.5-0|2)$"
+        slapd = Path(program("slapd", "slapd", *needed))
         place = slapd.parents[2]
         libraries = {path.parent for path in place.glob("usr/lib/*/libslapi*")}
         environment = {**os.environ, "LD_LIBRARY_PATH": ":".join(map(str, libraries))}

@@ -74,7 +74,7 @@ WITHOUT_REQUEST = {
     "no handler asks for it": """
         s3:ReplicateTags s3:GetObjectVersionForReplication admin:KMSCreateKey admin:KMSKeyStatus
         admin:BandwidthMonitor admin:SiteReplicationDisable
-        admin:RemoveUserFromGroup kms:DeleteKey kms:ImportKey kms:DescribePolicy kms:AssignPolicy
+        kms:DeleteKey kms:ImportKey kms:DescribePolicy kms:AssignPolicy
         kms:DeletePolicy kms:SetPolicy kms:GetPolicy kms:ListPolicies kms:DescribeIdentity
         kms:DescribeSelfIdentity kms:DeleteIdentity kms:ListIdentities kms:AuditLog kms:ErrorLog""",
     "it stops the server or streams, after the check that most admin requests share": """
@@ -82,6 +82,7 @@ WITHOUT_REQUEST = {
         admin:ConsoleLog admin:OBDInfo""",
     "it takes a form or a bearer token, and has only the keys of all actions": """
         s3:PutObjectFanOut admin:Prometheus""",
+    "the body of a request for admin:AddUserToGroup chooses it": "admin:RemoveUserFromGroup",
     "a single node has no such route": "admin:TopLocksInfo",
     "the tests of lifetimes have it": """
         sts:AssumeRoleWithWebIdentity admin:CreateServiceAccount admin:UpdateServiceAccount""",

@@ -121,9 +121,7 @@ def policies(name, bucket, sources):
         condition = {"StringEquals": {rule.key: bad}} if rule.key else {}
         denial = statement("Deny", rule.action, kept, **condition)
         yield "bucket denies", ([everything], [denial])
-        # Tags in an upload need no permission of the user.
-        if name != "tagging":
-            yield "user denies", ([everything, denial], [])
+        yield "user denies", ([everything, denial], [])
     others = [statement("Allow", "s3:*", path) for path in (f"{sources}/*", f"{bucket}/")]
     if rule.key:
         good = {rule.key: rule.values[1]}
@@ -183,6 +181,9 @@ def test_no_way_stores_what_a_policy_forbids_and_each_stores_what_it_allows(node
             for write in (*bad.values(), *good.values()):
                 write.keys = keys
             for way, (status, stored) in run(bad).items():
+                # s3:ReplicateObject grants the tags of a replica.
+                if (name, shape, way) == ("tagging", "user denies", "replication"):
+                    continue
                 if stored or status == 200:
                     wrong.append(f"{name}, {shape}: {way} passes")
             for way, (status, stored) in run(good).items():

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/minio/internal/logger"
@@ -168,4 +169,9 @@ func joinValues(header http.Header, name string) {
 // queryRepeats says whether the signed query has the header's value. SDKs move headers there when they presign.
 func queryRepeats(query url.Values, name string, values []string) bool {
 	return slices.Equal(query[strings.ToLower(name)], values) || slices.Equal(query[name], values)
+}
+
+// isOfDay says whether the signing key was derived for the day of the request. Such a key may have been handed out for that day alone.
+func (c credentialHeader) isOfDay(signed time.Time) bool {
+	return c.scope.date.Format(yyyymmdd) == signed.UTC().Format(yyyymmdd)
 }

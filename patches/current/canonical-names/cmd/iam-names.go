@@ -8,12 +8,18 @@ import (
 	"context"
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 )
 
 var errAccountFileTaken = AdminError{
 	Code: "XMinioAdminInvalidArgument", StatusCode: http.StatusBadRequest,
 	Message: "Another account has this name, except for its slashes",
+}
+
+var errNameOfLogin = AdminError{
+	Code: "XMinioAdminInvalidArgument", StatusCode: http.StatusBadRequest,
+	Message: "A user of an identity provider has this name",
 }
 
 var errOddName = AdminError{
@@ -89,4 +95,15 @@ func (iamOS *IAMObjectStore) checkAttachmentFile(ctx context.Context, name strin
 		return iamOS.loadUser(ctx, name, regUser, map[string]UserIdentity{})
 	}
 	return nil
+}
+
+// isNameOfLogin says whether a new local user would become the owner of the keys and sessions of an external one.
+func (sys *IAMSys) isNameOfLogin(ctx context.Context, name string) bool {
+	const hashedName = 43 // The length of the names that OIDC logins get.
+	if _, local := sys.store.GetUser(name); local || len(name) != hashedName && !isExternalUserName(name) {
+		return false
+	}
+	return slices.ContainsFunc(sys.keysAndTokens(ctx), func(account UserIdentity) bool {
+		return account.Credentials.ParentUser == name
+	})
 }

@@ -4,9 +4,13 @@
 package cmd
 
 import (
+	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/minio/minio/internal/auth"
+	"github.com/minio/pkg/v3/policy"
 	"github.com/minio/pkg/v3/policy/condition"
 )
 
@@ -72,4 +76,13 @@ func (store *IAMStoreSys) groupsOf(user string) (groups []string) {
 		}
 	}
 	return groups
+}
+
+// deniesLifetime is for the logins that a policy can name only by the action "*".
+func deniesLifetime(lifetime time.Duration, policies ...string) bool {
+	values := map[string][]string{condition.STSDurationSeconds.Name(): {strconv.Itoa(int(lifetime.Seconds()))}}
+	return slices.ContainsFunc(globalIAMSys.GetCombinedPolicy(policies...).Statements, func(one policy.Statement) bool {
+		return one.Effect == policy.Deny && one.Actions.Contains(policy.AllSTSActions) &&
+			len(one.Conditions.Without(condition.STSDurationSeconds)) == 0 && len(one.Conditions) > 0 && one.Conditions.Evaluate(values)
+	})
 }

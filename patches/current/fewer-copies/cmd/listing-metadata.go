@@ -4,6 +4,7 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 
@@ -15,11 +16,19 @@ import (
 // The caller has authenticated the request, so only the policies are asked for each key.
 func metadataCheck(ctx context.Context, r *http.Request, bucket string) metaCheckFn {
 	reqInfo := logger.GetReqInfo(ctx)
-	return func(name, tags string, action policy.Action) APIErrorCode {
-		if tags != "" {
-			return authorizeWithTags(ctx, r, ObjectInfo{Bucket: bucket, Name: name, UserTags: tags}, action)
-		}
-		reqInfo.BucketName, reqInfo.ObjectName = bucket, name
-		return authorizeRequest(ctx, r, action)
+	ofVersions := r.Form.Has("versions")
+	return func(object ObjectInfo, action policy.Action) APIErrorCode {
+		reqInfo.BucketName, reqInfo.ObjectName = bucket, object.Name
+		return authorizeRequest(ctx, withValues(r, func(values conditionValues) {
+			values.addStoredTags(object.UserTags)
+			if ofVersions {
+				values["versionid"][0] = cmp.Or(object.VersionID, nullVersionID)
+			}
+		}), action)
 	}
+}
+
+// listedMetadata hides a lock as a HEAD request does.
+func listedMetadata(object ObjectInfo, check metaCheckFn) map[string]string {
+	return cleanReservedKeys(withPermittedLock(object.UserDefined, func(action policy.Action) APIErrorCode { return check(object, action) }))
 }

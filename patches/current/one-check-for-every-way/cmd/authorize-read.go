@@ -35,3 +35,10 @@ func admitRead(ctx context.Context, r *http.Request, store ObjectLayer, bucket, 
 func mayReadTags(ctx context.Context, r *http.Request, version ObjectInfo) bool {
 	return replicates(r, policy.GetObjectAction) || authorizeWithTags(ctx, r, version, policy.GetObjectTaggingAction) == ErrNone
 }
+
+// mayList says whether the caller of an authenticated request for an object may learn that it is missing.
+func mayList(ctx context.Context, r *http.Request) bool {
+	info := logger.GetReqInfo(ctx)
+	// A grant on the objects alone has always been enough.
+	return authorizeWithTags(ctx, r, ObjectInfo{Bucket: info.BucketName}, policy.ListBucketAction) == ErrNone || authorizeRequest(ctx, r, policy.ListBucketAction) == ErrNone
+}

@@ -13,9 +13,11 @@ import (
 	"github.com/minio/minio/internal/auth"
 	objectlock "github.com/minio/minio/internal/bucket/object/lock"
 	"github.com/minio/minio/internal/config/storageclass"
+	"github.com/minio/minio/internal/crypto"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/minio/internal/logger"
 	"github.com/minio/pkg/v3/policy"
+	"github.com/minio/pkg/v3/policy/condition"
 )
 
 // writer is the client behind a write. Several goroutines may use it.
@@ -68,6 +70,9 @@ type objectWrite struct {
 
 // authorizeWrite checks each permission that a write needs. Every way to write an object calls it.
 func authorizeWrite(by writer, write objectWrite) APIErrorCode {
+	if code := checkEncryption(write.header); code != ErrNone {
+		return code
+	}
 	header := write.header.Clone()
 	for _, name := range []string{xhttp.AmzObjectTagging, xhttp.AmzStorageClass} {
 		if header.Del(name); write.meta[name] != "" {
@@ -89,6 +94,12 @@ func authorizeWrite(by writer, write objectWrite) APIErrorCode {
 	if !by.may(args) {
 		return refusal(args.Action, write.bucket)
 	}
+	// s3:PutObject grants the tags of a new object, unless a Deny forbids tagging.
+	if !write.replica && len(values["RequestObjectTagKeys"]) > 0 {
+		if args.Also = policy.PutObjectTaggingAction; !by.may(args) {
+			return refusal(args.Also, write.bucket)
+		}
+	}
 	for _, further := range []struct {
 		action policy.Action
 		needed bool
@@ -102,6 +113,30 @@ func authorizeWrite(by writer, write objectWrite) APIErrorCode {
 		}
 	}
 	return ErrNone
+}
+
+// checkEncryption refuses what some ways would store with SSE-S3, although conditions and the client take it for something else.
+func checkEncryption(header http.Header) APIErrorCode {
+	switch {
+	case !crypto.S3.IsRequested(header):
+		return ErrNone
+	case crypto.SSEC.IsRequested(header):
+		return ErrIncompatibleEncryptionMethod
+	case !strings.EqualFold(header.Get(xhttp.AmzServerSideEncryption), xhttp.AmzEncryptionAES):
+		return ErrInvalidEncryptionMethod
+	}
+	return ErrNone
+}
+
+// authorizeCopy checks what a copy reads besides the data, and what it writes. `stored` is the metadata of the new object.
+func authorizeCopy(ctx context.Context, r *http.Request, header http.Header, source ObjectInfo, bucket, key string, stored map[string]string, ontoItself bool) APIErrorCode {
+	if !ontoItself {
+		if source.UserTags != "" && !isDirectiveReplace(r.Header.Get(xhttp.AmzTagDirective)) && !mayReadTags(ctx, r, source) {
+			return ErrAccessDenied
+		}
+		r = withValues(r, func(values conditionValues) { values.setDefault(condition.S3XAmzStorageClass, storageclass.STANDARD) })
+	}
+	return authorizeUpload(ctx, r, header, bucket, key, chosenByCopy(r, source, stored, ontoItself))
 }
 
 // authorizeUpload is for a request that writes the key of its path. The bucket's default encryption is not yet in the header.

@@ -13,6 +13,10 @@ import (
 // what it can, and then reports what it could not.
 func (sys *IAMSys) revokeOnAllNodes(ctx context.Context, parent, kind string) error {
 	ctx, stored := context.WithoutCancel(ctx), map[string]UserIdentity{}
+	// A refresh of LDAP groups must not write a token back. Without the lock, the revocation is still due.
+	if unlock, err := lockTokens(ctx, parent); err == nil {
+		defer unlock()
+	}
 	err := sys.store.loadUsers(ctx, stsUser, stored)
 	var keys []string
 	cache := sys.store.lock()

@@ -72,7 +72,10 @@ func (sys *IAMSys) lockAndReload(ctx context.Context, name string, reload func()
 	if unlock, err = lockSettings(ctx, name); err != nil {
 		return nil, err
 	}
-	if err = reload(); err != nil {
+	if err = reload(); err == nil {
+		err = sys.checkCaller(ctx)
+	}
+	if err != nil {
 		unlock()
 		return nil, err
 	}

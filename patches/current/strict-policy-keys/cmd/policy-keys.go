@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"github.com/minio/pkg/v3/policy"
@@ -52,8 +53,21 @@ func checkRepeatedKeys(decoder *json.Decoder) error {
 }
 
 func checkPolicyKeys(text []byte) error {
+	// The parser stops after one document, and the checks here would read none.
+	if !json.Valid(text) {
+		return policy.Errorf("the policy must be one JSON document")
+	}
 	var document struct{ Statement []map[string]json.RawMessage }
 	_ = json.Unmarshal(text, &document)
+	if len(document.Statement) == 0 { // An access key would get all permissions of its user.
+		var fields map[string]json.RawMessage
+		_ = json.Unmarshal(text, &fields)
+		for key := range fields {
+			if !slices.Contains([]string{"version", "id", "statement"}, strings.ToLower(key)) {
+				return policy.Errorf("unknown key '%s' in a policy without statements", key)
+			}
+		}
+	}
 	for _, statement := range document.Statement {
 		seen := map[string]bool{}
 		for key := range statement {
