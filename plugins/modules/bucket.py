@@ -366,8 +366,8 @@ options:
               - When to send the secret key for an existing target. V(when_different) sends a
                 changed key. V(on_create) keeps the existing key. V(always) sends it and reports a
                 change on every run.
-              - Comparing the key requires the permission C(admin:ExportBucketMetadata). Without it,
-                every run sends the key.
+              - Comparing the key requires the permissions C(admin:ExportBucketMetadata) and
+                C(admin:ExportIAM). Without them, every run sends the key.
             type: str
             choices: [on_create, when_different, always]
             default: when_different

@@ -16,7 +16,7 @@ import (
 // subresources name an operation. The router has given each supported one its own handler.
 var subresources = strings.Fields(`abac accelerate acl analytics annotation attributes cors default-storage-class
 	delete encryption intelligent-tiering inventory legal-hold lifecycle location logging metadataAnnotationTable
-	metadataConfiguration metadataInventoryTable metadataJournalTable metadataTable metrics notification object-lock
+	metadataConfiguration metadataInventoryTable metadataJournalTable metadataTable metrics minio-inventory notification object-lock
 	ownershipControls part policy policyStatus publicAccessBlock renameObject replication requestPayment restore retention
 	select session tagging torrent uploads versioning versions website`)
 
@@ -28,7 +28,7 @@ var foreignSubresources = map[string][]string{
 	"DeleteObject":     subresources,
 	"PutBucket":        subresources,
 	"DeleteBucket":     subresources,
-	"ListObjectsV1":    {"abac", "default-storage-class", "metadataConfiguration", "metadataTable", "session"},
+	"ListObjectsV1":    {"abac", "default-storage-class", "metadataConfiguration", "metadataTable", "minio-inventory", "session"},
 	"GetObject":        {"annotation", "part"},
 }
 
@@ -60,7 +60,9 @@ func unsupportedFeature(handlerName string, r *http.Request) string {
 	if foreign := foreignSubresources[handlerName]; foreign != nil && r.URL.RawQuery != "" {
 		query := r.URL.Query()
 		for _, name := range foreign {
-			if query.Has(name) && query.Get(name) == "" {
+			// Applications add parameters of their own to an object's URL. The router matches no value with a line break.
+			value, wholeBucket := query.Get(name), handlerName == "PutBucket" || handlerName == "DeleteBucket"
+			if query.Has(name) && (value == "" || wholeBucket || strings.Contains(value, "\n")) {
 				return r.Method + " with ?" + name
 			}
 		}

@@ -47,6 +47,12 @@ func admitItem(ctx context.Context, item *madmin.SRIAMItem) (context.Context, bo
 	if iamOS == nil || files == nil {
 		return ctx, true, nil
 	}
+	if !hasOneChange(item) {
+		return ctx, false, errSRInvalidRequest(errInvalidArgument)
+	}
+	if touchesLocalAccount(item, files[0]) {
+		return ctx, false, nil // An error would end the sender's initial sync.
+	}
 	ledger, err := iamOS.readLedger(ctx)
 	if err != nil {
 		return ctx, false, err
@@ -98,4 +104,38 @@ func (l accountLedger) admits(item *madmin.SRIAMItem, file string, ours accountS
 		return !overtaken(l[ours.owner(file)].Removed)
 	}
 	return !overtaken(ours.latest())
+}
+
+// ownsKeysLocally is true for root and for the account that links the sites. Another site can have a user of that name.
+func ownsKeysLocally(name string) bool {
+	return name == globalActiveCred.AccessKey || name == siteReplicatorSvcAcc
+}
+
+// shadowsLocalAccount says whether the file is for one of those two or for a key of theirs, as whichever kind of account.
+func shadowsLocalAccount(file string) bool {
+	kind, name := kindOfFile(file)
+	if kind != kindUser && kind != kindKey && kind != kindToken {
+		return false
+	}
+	account, _ := globalIAMSys.store.GetUser(name)
+	return ownsKeysLocally(name) || ownsKeysLocally(account.Credentials.ParentUser)
+}
+
+func touchesLocalAccount(item *madmin.SRIAMItem, file string) bool {
+	key, token := item.SvcAccChange, item.STSCredential
+	return shadowsLocalAccount(file) || token != nil && ownsKeysLocally(token.ParentUser) ||
+		key != nil && key.Create != nil && ownsKeysLocally(key.Create.Parent)
+}
+
+// hasOneChange is false for an item that would be judged by another change than the one that is applied.
+func hasOneChange(item *madmin.SRIAMItem) bool {
+	for kind, present := range map[string]bool{
+		madmin.SRIAMItemIAMUser: item.IAMUser != nil, madmin.SRIAMItemGroupInfo: item.GroupInfo != nil, madmin.SRIAMItemSvcAcc: item.SvcAccChange != nil,
+		madmin.SRIAMItemPolicyMapping: item.PolicyMapping != nil, madmin.SRIAMItemSTSAcc: item.STSCredential != nil,
+	} {
+		if present && kind != item.Type {
+			return false
+		}
+	}
+	return true
 }

@@ -259,7 +259,7 @@ func (iamOS *IAMObjectStore) mergeFiles(ctx context.Context, ledger accountLedge
 	onlyRecords := accountLedger{}
 	for _, file := range slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return int(kinds[a] - kinds[b]) }) {
 		ours, failed := iamOS.readAccount(ctx, ledger, file)
-		if failed == errAccountUnshared {
+		if failed == errAccountUnshared || shadowsLocalAccount(file) {
 			continue
 		}
 		if merged := merge(file, ledger, ours); failed != nil || !maps.Equal(merged.Facts, ours.Facts) {

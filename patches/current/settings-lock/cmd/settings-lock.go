@@ -21,7 +21,7 @@ func lockSettings(ctx context.Context, name string) (unlock func(), err error) {
 }
 
 // saveFirstSettings comes before a bucket's directories, so that no client sees the bucket without its
-// object lock, not even after a crash. An existing bucket never loses that lock.
+// object lock, not even after a crash. An existing bucket keeps its settings.
 func (z *erasureServerPools) saveFirstSettings(ctx context.Context, bucket string, exists bool, opts MakeBucketOptions) error {
 	if newObjectLayerFn() != nil {
 		unlock, err := lockSettings(ctx, pathJoin("buckets", bucket))
@@ -34,13 +34,11 @@ func (z *erasureServerPools) saveFirstSettings(ctx context.Context, bucket strin
 	meta.SetCreatedAt(opts.CreatedAt)
 	if exists {
 		stored, err := loadBucketMetadata(ctx, z, bucket)
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case opts.IgnoreExisting:
+		}
+		if opts.IgnoreExisting || !stored.neverStored() {
 			meta = stored
-		case len(stored.ObjectLockConfigXML) > 0:
-			meta.ObjectLockConfigXML, meta.VersioningConfigXML = stored.ObjectLockConfigXML, enabledBucketVersioningConfig
 		}
 	}
 	if opts.Settings != nil && !exists {
