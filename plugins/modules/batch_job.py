@@ -105,7 +105,9 @@ options:
                 description: Only archive objects smaller than this size, such as V(5MiB).
                 type: str
               skipErrs:
-                description: Whether to skip unreadable objects.
+                description: >-
+                  No effect on the default build, which sends the other objects and counts an
+                  unreadable one as failed.
                 type: bool
       target:
         description: Where to copy objects to.
@@ -279,10 +281,11 @@ options:
             type: dict
             suboptions:
               lessThan:
-                description: At most this many bytes, such as V(10MiB).
+                description: >-
+                  Fewer bytes than this, such as V(10MiB). Builds up to 2.0.0 include this size.
                 type: str
               greaterThan:
-                description: At least this many bytes.
+                description: More bytes than this. Builds up to 2.0.0 include this size.
                 type: str
           purge:
             description: Which versions of a matching object to delete.

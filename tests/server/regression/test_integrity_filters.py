@@ -123,7 +123,7 @@ def test_expiry_compares_the_size_that_clients_see(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}/large.log", b"x" * 100_000))
     must(nodes.put(1, f"{bucket}/small", b"x" * 1000, x_amz_server_side_encryption="AES256"))
-    rules = [{"type": "object", "size": {"lessThan": "1000"}}]
+    rules = [{"type": "object", "size": {"lessThan": "1001"}}]
     finish(nodes, "expire", bucket=bucket[1:], rules=rules)
     assert keys(nodes, bucket) == {"large.log"}
 

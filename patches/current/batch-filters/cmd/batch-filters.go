@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/tags"
 	"github.com/minio/minio/internal/crypto"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/xtime"
@@ -120,5 +121,10 @@ func (r *BatchJobReplicateV1) describeListed(ctx context.Context, source *minio.
 		}
 		listed.UserTags = tags.ToMap()
 	}
-	return toObjectInfo(bucket, listed.Key, listed), nil
+	if _, err := tags.MapToObjectTags(listed.UserTags); err != nil {
+		return ObjectInfo{}, err
+	}
+	version := toObjectInfo(bucket, listed.Key, listed)
+	_, err := tags.ParseObjectTags(version.UserDefined[xhttp.AmzObjectTagging]) // Stored as metadata, they would become the tags.
+	return version, err
 }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/minio/minio/internal/auth"
@@ -41,12 +42,20 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 	}
 	if expire := job.Expire; expire != nil {
 		require(expire.Bucket, expire.Prefix, policy.DeleteObjectAction, policy.DeleteObjectVersionAction)
+		for _, rule := range expire.Rules {
+			require(expire.Bucket, expire.Prefix, filterReads(rule.Tags, rule.Metadata)...)
+		}
 	}
 	if rotate := job.KeyRotate; rotate != nil {
 		require(rotate.Bucket, []string{rotate.Prefix}, policy.PutObjectAction)
+		require(rotate.Bucket, []string{rotate.Prefix}, filterReads(rotate.Flags.Filter.Tags, rotate.Flags.Filter.Metadata)...)
 	}
 	if copying := job.Replicate; copying != nil && copying.RemoteToLocal() {
 		require(copying.Target.Bucket, copying.pulledPrefixes(), policy.PutObjectAction)
+		if versioning, err := globalBucketVersioningSys.Get(copying.Target.Bucket); err != nil || versioning.Enabled() || versioning.Suspended() {
+			// The source chooses the IDs and times of the versions, and so which ones are replaced or current.
+			require(copying.Target.Bucket, copying.pulledPrefixes(), policy.ReplicateObjectAction)
+		}
 		// An administrator of buckets restores objects as they were, and could change the bucket's policy anyway.
 		if !by.may(by.args(policy.ImportBucketMetadataAction, "", "", values)) {
 			copying.starter = &writer{by.cred, by.owner, func(brought http.Header) map[string][]string {
@@ -56,8 +65,28 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 		}
 	} else if copying != nil {
 		require(copying.Source.Bucket, copying.Source.Prefix, policy.GetObjectAction)
+		require(copying.Source.Bucket, copying.Source.Prefix, filterReads(copying.Flags.Filter.Tags, copying.Flags.Filter.Metadata)...)
 	}
 	return allowed
+}
+
+// filterReads returns the permissions for what a filter compares. The counts of a job would give it away.
+func filterReads(tags, headers []BatchJobKV) (actions []policy.Action) {
+	if len(tags) > 0 {
+		actions = append(actions, policy.GetObjectTaggingAction)
+	}
+	for _, header := range headers {
+		switch actions = append(actions, policy.GetObjectAction); {
+		case equals(header.Key, xhttp.AmzObjectTagging):
+			actions = append(actions, policy.GetObjectTaggingAction)
+		case equals(header.Key, xhttp.AmzObjectLockMode, xhttp.AmzObjectLockRetainUntilDate):
+			actions = append(actions, policy.GetObjectRetentionAction)
+		case equals(header.Key, xhttp.AmzObjectLockLegalHold):
+			actions = append(actions, policy.GetObjectLegalHoldAction)
+		}
+	}
+	slices.Sort(actions)
+	return slices.Compact(actions)
 }
 
 // pulledPrefixes returns the local prefixes below which a job writes.

@@ -148,6 +148,9 @@ func (er *erasureObjects) checkDelete(ctx context.Context, bucket, object string
 // checkReplacement fails if new data would replace a locked version. Every commit of data passes here
 // under the key's lock. Only a move may write a locked version again, and it verifies its copy.
 func checkReplacement(ctx context.Context, bucket, object, versionID string, meta map[string]string, opts ObjectOptions) error {
+	if err := checkReplicaGuard(ctx, bucket, object, versionID); err != nil {
+		return err
+	}
 	store := newObjectLayerFn()
 	if opts.DataMovement || store == nil || !mayHaveLocks(bucket) {
 		return nil

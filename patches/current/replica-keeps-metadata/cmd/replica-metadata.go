@@ -151,6 +151,9 @@ func updateReplica(ctx context.Context, w http.ResponseWriter, r *http.Request, 
 	version, err := store.PutObjectMetadata(ctx, bucket, object, ObjectOptions{
 		VersionID: versionID,
 		EvalMetadataFn: func(stored *ObjectInfo, _ error) (ReplicateDecision, error) {
+			if err := writerOf(ctx, r).checkStoredTags(r.Header, *stored); err != nil {
+				return ReplicateDecision{}, err
+			}
 			written = stored.ModTime
 			update.apply(stored.UserDefined, UTCNow())
 			stored.UserDefined[xhttp.AmzBucketReplicationStatus] = replication.Replica.String()

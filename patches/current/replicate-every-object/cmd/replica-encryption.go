@@ -6,12 +6,14 @@ package cmd
 import (
 	"errors"
 	"net/http"
+	"slices"
 
 	sse "github.com/minio/minio/internal/bucket/encryption"
 	"github.com/minio/minio/internal/bucket/replication"
 	"github.com/minio/minio/internal/crypto"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/minio/internal/kms"
+	"github.com/minio/sio"
 )
 
 var errCompressedSSEC = errors.New("a compressed SSE-C object cannot be replicated: upload it again, and delete this version")
@@ -31,4 +33,38 @@ func chooseEncryption(header http.Header, config *sse.BucketSSEConfig, opts sse.
 		header.Del(xhttp.AmzServerSideEncryptionKmsID)
 	}
 	config.Apply(header, opts)
+}
+
+// checkSeal refuses an upload with the sealed key of an SSE-C replica, if nobody could read it:
+// the seal is incomplete, or the ciphertext would be encrypted again.
+func checkSeal(header http.Header, meta map[string]string) error {
+	if !hasSeal(meta) {
+		return nil
+	}
+	if _, err := crypto.SSEC.ParseMetadata(meta); err != nil || !isSSECReplica(header) || crypto.Requested(header) {
+		return errInvalidEncryptionParameters
+	}
+	return nil
+}
+
+func hasSeal(meta map[string]string) bool {
+	return slices.ContainsFunc([]string{crypto.MetaSealedKeySSEC, crypto.MetaIV, crypto.MetaAlgorithm}, func(name string) bool {
+		_, found := meta[name]
+		return found
+	})
+}
+
+// sizeOfReplica returns the size that clients see of a completed replica. Only SSE-C parts arrive as ciphertext.
+func sizeOfReplica(fi FileInfo, arrived int64) (size int64) {
+	if !crypto.SSEC.IsEncrypted(fi.Metadata) || fi.IsCompressed() {
+		return arrived
+	}
+	for _, part := range fi.Parts {
+		plain, err := sio.DecryptedSize(uint64(part.Size))
+		if err != nil {
+			return arrived
+		}
+		size += int64(plain)
+	}
+	return size
 }

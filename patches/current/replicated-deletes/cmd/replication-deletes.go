@@ -8,8 +8,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/minio/madmin-go/v3"
+	"github.com/minio/minio/internal/bucket/replication"
 )
 
 // A deleted version stays in xl.meta, with a purge status, until all targets have deleted it too.
@@ -33,9 +35,59 @@ func (di DeletedObjectReplicationInfo) describes(stored ObjectInfo) bool {
 	return stored.DeleteMarker && (di.VersionID == "") == stored.VersionPurgeStatus.Empty()
 }
 
-func (di DeletedObjectReplicationInfo) stillStored(ctx context.Context, store ObjectLayer) bool {
+func (di DeletedObjectReplicationInfo) stillStored(ctx context.Context, store ObjectLayer) (ReplicationState, bool) {
 	stored, _ := store.GetObjectInfo(ctx, di.Bucket, di.ObjectName, ObjectOptions{VersionID: cmp.Or(di.DeleteMarkerVersionID, di.VersionID)})
-	return di.describes(stored)
+	return stored.ReplicationState(), di.describes(stored)
+}
+
+// stateAfter adds the results of this task to the stored state. A task can reach only some targets: the others
+// keep their status while any rule names them, even a disabled one. So a version stays until all have deleted it.
+func (di DeletedObjectReplicationInfo) stateAfter(results replicatedInfos, stored ReplicationState, rules *replication.Config) ReplicationState {
+	results.Targets = slices.Clone(results.Targets)
+	keep := func(other replicatedTargetInfo) {
+		named, _ := rules.HasExistingObjectReplication(other.Arn)
+		if named && results.of(other.Arn).Empty() {
+			results.Targets = append(results.Targets, other)
+		}
+	}
+	if di.VersionID == "" {
+		for arn, status := range stored.Targets {
+			keep(replicatedTargetInfo{Arn: arn, ReplicationStatus: status})
+		}
+		return getReplicationState(results, di.ReplicationState, "")
+	}
+	for arn, status := range stored.PurgeTargets {
+		keep(replicatedTargetInfo{Arn: arn, VersionPurgeStatus: status})
+	}
+	state := getReplicationState(results, di.ReplicationState, di.VersionID)
+	state.ReplicationStatusInternal, state.Targets = "", nil // A purge says nothing about the arrival of the version.
+	return state
+}
+
+// of returns the result for one target. It is empty if nothing was tried.
+func (ri replicatedInfos) of(arn string) replicatedTargetInfo {
+	if at := slices.IndexFunc(ri.Targets, func(result replicatedTargetInfo) bool { return result.Arn == arn }); at >= 0 {
+		return ri.Targets[at]
+	}
+	return replicatedTargetInfo{}
+}
+
+// addOwedMarker adds the targets that still wait for a delete marker. A rule with tags has chosen
+// them by the tags of the deleted object, which the marker does not have.
+func (c replicationConfig) addOwedMarker(marker ObjectInfo, decision *ReplicateDecision) {
+	if c.Empty() || !marker.VersionPurgeStatus.Empty() {
+		return
+	}
+	for arn, status := range replicationStatusesMap(marker.ReplicationStatusInternal) {
+		if _, decided := decision.targetsMap[arn]; decided || status != replication.Pending && status != replication.Failed {
+			continue
+		}
+		for _, rule := range c.Config.FilterActionableRules(replication.ObjectOpts{OpType: replication.AllReplicationType, TargetArn: arn}) {
+			if rule.DeleteMarkerReplication.Status == replication.Enabled && strings.HasPrefix(marker.Name, rule.Prefix()) {
+				decision.Set(newReplicateTargetDecision(arn, true, false))
+			}
+		}
+	}
 }
 
 // refuseOvertaken guards the status update, which is a delete of the version.

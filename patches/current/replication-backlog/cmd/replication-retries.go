@@ -291,13 +291,7 @@ func resend(ctx context.Context, task ReplicateObjectInfo, store ObjectLayer) {
 		replicateObject(ctx, task, store)
 		return
 	}
-	deleted := DeletedObject{ObjectName: task.Name, DeleteMarker: true, DeleteMarkerMTime: DeleteMarkerMTime{task.ModTime}, ReplicationState: task.ReplicationState}
-	if task.VersionPurgeStatus.Empty() {
-		deleted.DeleteMarkerVersionID = task.VersionID
-	} else {
-		deleted.VersionID = task.VersionID
-	}
-	replicateDelete(ctx, DeletedObjectReplicationInfo{DeletedObject: deleted, Bucket: task.Bucket, OpType: replication.HealReplicationType, EventType: ReplicateMRF}, store)
+	replicateDelete(ctx, task.asDelete(ReplicateMRF), store)
 }
 
 // searches walks the bucket while a search is open and the backlog has room.

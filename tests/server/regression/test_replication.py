@@ -1,0 +1,404 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Replication sends what its rules select, counts it truly, and obeys the policies of both sites."""
+
+from __future__ import annotations
+
+import base64
+import io
+import json
+import re
+import tarfile
+from concurrent.futures import ThreadPoolExecutor, wait
+from typing import Any
+from uuid import UUID
+
+import pytest
+
+from tests.server.regression.test_batch_jobs import EVERYTHING, ONE, deny
+from tests.server.regression.test_integrity_accounts import sealed
+from tests.server.regression.test_write_policies import account, statement
+from tests.server.regression.ways import ADMIN, REPLICA, UNPACK
+from tests.support.endpoint import ROOT_USER
+from tests.support.integrity import fixed_by
+from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.replicas import link_sites, other_site, replicate, version_ids
+from tests.support.s3 import TAGS, VERSIONING, Response, must
+from tests.support.waiting import eventually, until
+
+pytestmark = pytest.mark.nightly
+SECRET_TAG = {"StringEquals": {"s3:ExistingObjectTag/tag": "secret"}}
+MARKER_STATUS = "x-minio-replication-deletemarker-status"
+
+
+def tag(nodes: Nodes, path: str) -> str:
+    return nodes.get(1, path, tagging="").one("Value")
+
+
+def head(nodes: Nodes, path: str, version: str) -> Response:
+    return nodes.request(1, "HEAD", path, {"versionId": version})
+
+
+def targets(nodes: Nodes, bucket: str) -> list[dict[str, Any]]:
+    listed = nodes.get(1, f"{ADMIN}/list-remote-targets", bucket=bucket[1:], type="")
+    return list(json.loads(must(listed).body))
+
+
+def arn_of(nodes: Nodes, bucket: str, site: Nodes) -> str:
+    return next(t["arn"] for t in targets(nodes, bucket) if t["endpoint"] == site.address(1))
+
+
+def start_resync(nodes: Nodes, bucket: str, arn: str) -> None:
+    must(nodes.request(1, "PUT", bucket, {"replication-reset": "", "arn": arn}))
+
+
+def resync_status(nodes: Nodes, bucket: str, arn: str = "") -> dict[str, Any]:
+    answer = must(nodes.get(1, bucket, **{"replication-reset-status": "", "arn": arn}))
+    return dict(json.loads(answer.body).get("target", [{}])[0])
+
+
+def resync(nodes: Nodes, bucket: str, site: Nodes) -> tuple[int, int]:
+    """Return the numbers of versions that were sent, and that failed."""
+    start_resync(nodes, bucket, arn := arn_of(nodes, bucket, site))
+    until("the resync", lambda: resync_status(nodes, bucket, arn)["resyncStatus"] == "Completed")
+    result = resync_status(nodes, bucket, arn)
+    return result["replicationCount"], result["failedReplicationCount"]
+
+
+def arrive(nodes: Nodes, path: str, body: bytes = b"x", **headers: str) -> str:
+    version = must(nodes.put(1, path, body, **headers)).version
+    await_status(nodes, path)
+    return version
+
+
+def await_status(nodes: Nodes, path: str) -> None:
+    def status() -> str:
+        return nodes.get(1, path).headers.get("x-amz-replication-status", "")
+
+    until("the replica", lambda: status() == "COMPLETED")
+
+
+def change_rules(nodes: Nodes, bucket: str, change: Any) -> None:
+    text = must(nodes.get(1, bucket, replication="")).body.decode()
+    must(nodes.set(1, bucket, "replication", change(text).encode()))
+
+
+@fixed_by("rule-needs-all-tags", **ONE)
+def test_rule_sends_only_objects_with_all_its_tags(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket = replicate(nodes, site, options=["--tags=a=1&b=2", "--sync"])
+        for key, tags in {"one": "a=1", "other": "a=1&b=3", "all": "a=1&b=2&c=3"}.items():
+            must(nodes.put(1, f"{bucket}/{key}", b"x", x_amz_tagging=tags))
+        assert site.list(1, bucket).all("Key") == ["all"]
+
+
+@fixed_by("replica-keeps-metadata", **ONE)
+def test_tags_of_a_folder_and_of_a_null_version_reach_the_replica(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    must(nodes.put(1, f"{bucket}/null", b"x"))
+    must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+    with other_site(nodes) as site:
+        replicate(nodes, site, bucket)
+        arrive(nodes, f"{bucket}/folder/", b"")
+        await_status(nodes, f"{bucket}/null")
+        arrive(nodes, f"{bucket}/null", b"newer")
+        must(nodes.set(1, f"{bucket}/folder/", "tagging", TAGS % b"new"))
+        assert eventually(lambda: tag(site, f"{bucket}/folder/") == "new", 10)
+        # The retry, too, must send the null version, and not the current one.
+        site.kill(1)
+        must(nodes.set(1, f"{bucket}/null", "tagging", TAGS % b"new", versionId="null"))
+        site.start(1)
+        null = {"tagging": "", "versionId": "null"}
+        assert eventually(lambda: site.get(1, f"{bucket}/null", **null).one("Value") == "new", 60)
+        assert tag(site, f"{bucket}/null") == ""
+
+
+@fixed_by("replica-keeps-metadata", **ONE)
+def test_late_update_undoes_no_newer_tags_or_hold_of_an_encrypted_replica(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        path = replicate(nodes, site, locked=True, options=["--sync"]) + "/key"
+        version = arrive(nodes, path, x_amz_server_side_encryption="AES256")
+        must(nodes.delete(1, path, tagging=""))
+        late = {
+            **REPLICA,
+            "x-amz-copy-source": f"{path}?versionId={version}",
+            "x-amz-tagging-directive": "REPLACE",
+            "x-amz-tagging": "tag=late",
+            "x-amz-object-lock-legal-hold": "OFF",
+            "x-minio-source-replication-tagging-timestamp": "2020-01-01T00:00:00Z",
+            "x-minio-source-replication-legalhold-timestamp": "2020-01-01T00:00:00Z",
+        }
+        must(site.request(1, "PUT", path, {"versionId": version}, late))
+        assert tag(site, path) == ""
+        must(nodes.set(1, path, "legal-hold", b"<LegalHold><Status>ON</Status></LegalHold>"))
+        must(site.request(1, "PUT", path, {"versionId": version}, late))
+        found = site.get(1, path).headers
+        assert found["x-amz-object-lock-legal-hold"] == "ON"
+        assert found["x-amz-server-side-encryption"] == "AES256"
+
+
+@fixed_by("replicate-every-object", **ONE)
+def test_replica_whose_seal_cannot_open_it_is_refused(nodes: Nodes) -> None:
+    path, name = nodes.bucket(True) + "/key", "x-minio-replication-server-side-encryption-"
+    seal = {
+        f"{name}sealed-key": base64.b64encode(bytes(64)).decode(),
+        f"{name}iv": base64.b64encode(bytes(32)).decode(),
+        f"{name}seal-algorithm": "DAREv2-HMAC-SHA256",
+    }
+    cases = [(seal, 200), (seal | {"x-amz-server-side-encryption": "AES256"}, 400)]
+    cases += [({k: v for k, v in seal.items() if k != absent}, 400) for absent in seal]
+    for headers, wanted in cases:
+        for method, query in (("PUT", None), ("POST", {"uploads": ""})):
+            assert nodes.request(1, method, path, query, REPLICA | headers).status == wanted
+
+
+@fixed_by("replicate-every-object", **ONE)
+def test_size_of_a_replica_is_that_of_its_parts(nodes: Nodes) -> None:
+    path, body = nodes.bucket(True) + "/key.log", b"line\n" * 2000
+    upload = must(nodes.request(1, "POST", path, {"uploads": ""}, REPLICA)).one("UploadId")
+    etag = must(nodes.upload_part(1, path, upload, 1, body)).etag
+    part = f"<Part><PartNumber>1</PartNumber><ETag>{etag}</ETag></Part>"
+    parts = f"<CompleteMultipartUpload>{part}</CompleteMultipartUpload>".encode()
+    headers = REPLICA | {"x-minio-replication-actual-object-size": "5"}
+    must(nodes.request(1, "POST", path, {"uploadId": upload}, headers, parts))
+    assert len(nodes.get(1, path).body) == len(body)
+
+
+@fixed_by("replicate-every-object", **ONE)
+def test_check_of_a_rule_stays_below_its_prefix(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket = replicate(nodes, site)
+        change_rules(nodes, bucket, lambda text: text.replace("<Prefix>", "<Prefix>logs/"))
+        deny(site, "s3:PutObject", f"{bucket}/minio/*")
+        assert nodes.get(1, bucket, **{"replication-check": ""}).status == 200
+
+
+@fixed_by("replica-obeys-stored-tags", **ONE)
+def test_replication_changes_no_version_whose_tags_forbid_it(nodes: Nodes) -> None:
+    def upload(path: str, version: str) -> Response:
+        return nodes.request(1, "POST", path, {"uploads": "", "versionId": version}, keys=user)
+
+    def update(path: str, version: str) -> Response:
+        copy = {"x-amz-copy-source": f"{path}?versionId={version}"}
+        headers = REPLICA | copy | {"x-amz-tagging-directive": "REPLACE"}
+        return nodes.request(1, "PUT", path, {"versionId": version}, headers, keys=user)
+
+    def put(path: str, version: str) -> Response:
+        return nodes.request(1, "PUT", path, {"versionId": version}, REPLICA, b"y", keys=user)
+
+    def archive(path: str, version: str) -> Response:
+        member = tarfile.TarInfo(path.split("/")[2])
+        member.pax_headers, data = {"minio.versionId": version}, io.BytesIO()
+        with tarfile.open(fileobj=data, mode="w") as file:
+            file.addfile(member)
+        return nodes.request(1, "PUT", f"{bucket}/a.tar", None, UNPACK, data.getvalue(), keys=user)
+
+    def delete(path: str, version: str) -> Response:
+        return nodes.request(1, "DELETE", path, {"versionId": version}, REPLICA, keys=user)
+
+    bucket, found = nodes.bucket(versioned=True), {}
+    denial = statement("Deny", "s3:ReplicateObject", "/*", **SECRET_TAG)
+    user = account(nodes, bucket, [EVERYTHING, denial])
+    for way in (upload, update, put, archive, delete):
+        for value in ("secret", "public"):
+            path = f"{bucket}/{way.__name__}-{value}"
+            version = must(nodes.put(1, path, b"x", x_amz_tagging=f"tag={value}")).version
+            found[way.__name__, value] = way(path, version).status in (200, 204)
+            assert value == "public" or tag(nodes, path) == value, path
+    assert found == {cell: "public" in cell for cell in found}
+
+
+@fixed_by("proxied-requests", **ONE)
+def test_request_that_another_site_serves_obeys_the_policies(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket, found = nodes.bucket(locked=True), {}
+        must(site.put(1, bucket, b"", x_amz_bucket_object_lock_enabled="true"))
+        target = site.url(1).replace("://", "://{}:{}@".format(*ROOT_USER)) + bucket
+        nodes.mc(1, "replicate", "add", f"s3{bucket}", f"--remote-bucket={target}")
+        actions = [f"s3:{verb}ObjectTagging" for verb in ("Get", "Put", "Delete")]
+        denials = [
+            statement("Deny", [*actions, "s3:GetObject"], "/*", **SECRET_TAG),
+            statement("Deny", "s3:GetObjectLegalHold", "/*"),
+        ]
+        user = account(nodes, bucket, [EVERYTHING, *denials])
+        ways = {
+            "get a range": (206, "GET", None, {"Range": "bytes=5-6"}),
+            "head a range": (206, "HEAD", None, {"Range": "bytes=5-6"}),
+            "get beyond": (416, "GET", None, {"Range": "bytes=50-"}),
+            "head beyond": (416, "HEAD", None, {"Range": "bytes=50-"}),
+            "get no part": (416, "GET", {"partNumber": "2"}),
+            "head no part": (416, "HEAD", {"partNumber": "2"}),
+            "get tags": (200, "GET", {"tagging": ""}),
+            "put tags": (200, "PUT", {"tagging": ""}, None, TAGS % b"new"),
+            "delete tags": (204, "DELETE", {"tagging": ""}),
+        }
+        for value in ("secret", "public"):
+            path, hold = f"{bucket}/{value}", {"x_amz_object_lock_legal_hold": "ON"}
+            must(site.put(1, path, b"0123456789", x_amz_tagging=f"tag={value}", **hold))
+            for name, (_status, method, *rest) in ways.items():
+                found[value, name] = nodes.request(1, method, path, *rest, keys=user)
+        wanted = {cell: 403 if "secret" in cell else ways[cell[1]][0] for cell in found}
+        assert {cell: answer.status for cell, answer in found.items()} == wanted
+        assert (tag(site, f"{bucket}/secret"), tag(site, f"{bucket}/public")) == ("secret", "")
+        for name in ("get a range", "head a range"):
+            assert found["public", name].headers["content-range"] == "bytes 5-6/10"
+            assert "x-amz-object-lock-legal-hold" not in found["public", name].headers
+        assert nodes.get(1, f"{bucket}/public").headers["x-amz-object-lock-legal-hold"] == "ON"
+        assert nodes.request(1, "GET", f"{bucket}/absent", {"tagging": ""}, keys=None).status == 403
+        # Without a target that takes such requests, an absent key stays absent.
+        absent = replicate(nodes, site) + "/absent"
+        assert nodes.set(1, absent, "tagging", TAGS % b"new").status == 404
+        assert nodes.get(1, absent, tagging="").status == 404
+
+
+@fixed_by("replicated-deletes", **ONE)
+def test_deleted_version_waits_for_a_paused_target(nodes: Nodes) -> None:
+    def set_status(status: str) -> None:
+        rule = r"<Status>\w+</Status>(<Priority>7<)"
+        change_rules(
+            nodes, bucket, lambda text: re.sub(rule, rf"<Status>{status}</Status>\1", text)
+        )
+
+    with other_site(nodes) as site, other_site(nodes) as paused:
+        bucket = replicate(nodes, paused, replicate(nodes, site), options=["--priority=7"])
+        version = arrive(nodes, path := f"{bucket}/key")
+        for side in (site, paused):
+            deny(side, "s3:DeleteObject", path)
+        must(nodes.delete(1, path, versionId=version))
+        set_status("Disabled")
+        must(site.delete(1, bucket, policy=""))
+        until("the delete", lambda: version_ids(nodes, bucket) == version_ids(site, bucket) == [])
+        eventually(lambda: head(nodes, path, version).status == 404, 2)
+        must(paused.delete(1, bucket, policy=""))
+        set_status("Enabled")
+        assert eventually(lambda: version_ids(nodes, bucket) == version_ids(paused, bucket), 20)
+        assert eventually(lambda: not nodes.file(1, path).exists())
+
+
+@fixed_by("replicated-deletes", **ONE)
+def test_missed_marker_of_a_rule_with_tags_arrives_and_says_so(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket = replicate(nodes, site, options=["--tags=a=1&b=2"])
+        arrive(nodes, path := f"{bucket}/key", x_amz_tagging="a=1&b=2")
+        deny(site, "s3:DeleteObject", path)
+        marker = must(nodes.delete(1, path)).version
+        until("the failure", lambda: head(nodes, path, marker).headers[MARKER_STATUS] == "FAILED")
+        must(site.delete(1, bucket, policy=""))
+        assert eventually(
+            lambda: head(nodes, path, marker).headers.get(MARKER_STATUS) == "COMPLETED", 15
+        )
+        assert site.get(1, path).status == 404
+
+
+@fixed_by("replicated-deletes", environment=NO_SCANNER)
+def test_marker_that_is_removed_before_it_arrives_leaves_both_sites(nodes: Nodes) -> None:
+    def on_drive(path: str) -> bool:  # A request would start a repair.
+        return UUID(markers[path]).bytes in nodes.file(1, f"{path}/xl.meta").read_bytes()
+
+    with other_site(nodes) as site:
+        bucket = replicate(nodes, site)
+        versions = {f"{bucket}/{n}": arrive(nodes, f"{bucket}/{n}") for n in range(10)}
+        site.freeze(1)
+        markers = {path: must(nodes.delete(1, path)).version for path in versions}
+        must(nodes.get(2, bucket, versions=""))  # This node queues the markers, too.
+        for path, marker in markers.items():
+            must(nodes.delete(3, path, versionId=marker))
+        site.thaw(1)
+        assert eventually(lambda: not any(map(on_drive, markers)))
+        assert not eventually(lambda: version_ids(site, bucket) != list(versions.values()), 3)
+
+
+@fixed_by("resync-runs-to-its-end", **ONE)
+def test_resync_counts_what_it_could_not_send(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket = replicate(nodes, site)
+        for key in ("good", "refused"):
+            arrive(nodes, f"{bucket}/{key}")
+        must(site.set(1, f"{bucket}/refused", "tagging", TAGS % b"other"))
+        deny(site, "s3:PutObject", f"{bucket}/refused")
+        assert resync(nodes, bucket, site) == (1, 1)
+
+
+@fixed_by("resync-runs-to-its-end", **ONE)
+def test_resync_leaves_out_other_targets_and_keys_without_versioning(nodes: Nodes) -> None:
+    with other_site(nodes) as site, other_site(nodes) as other:
+        bucket = replicate(nodes, site, options=["--tags=a=1&b=2"])
+        replicate(nodes, other, bucket, options=["--priority=7"])
+        arrive(nodes, f"{bucket}/both", x_amz_tagging="a=1&b=2")
+        arrive(nodes, f"{bucket}/excluded/key")
+        must(nodes.delete(1, f"{bucket}/excluded/key"))
+        arrive(nodes, f"{bucket}/one")
+        nodes.mc(1, "version", "enable", f"s3{bucket}", "--excluded-prefixes=excluded/")
+        assert resync(nodes, bucket, other) == (2, 0)
+        deny(other, "s3:GetObject", f"{bucket}/*")
+        assert resync(nodes, bucket, other) == (0, 2)
+        assert resync(nodes, bucket, site) == (1, 0)
+
+
+@pytest.mark.parametrize("event", ["restart", "delete"])
+@fixed_by("resync-runs-to-its-end", **ONE)
+def test_resync_outlasts_a_restart_and_its_bucket(nodes: Nodes, event: str) -> None:
+    with other_site(nodes) as site:
+        bucket = replicate(nodes, site)
+        arrive(nodes, f"{bucket}/key")
+        with site.hold_lock(f"{bucket}/key"):
+            start_resync(nodes, bucket, arn_of(nodes, bucket, site))
+            until("the resync", lambda: resync_status(nodes, bucket)["resyncStatus"] == "Ongoing")
+            if event == "restart":
+                nodes.kill(1)
+            else:
+                must(nodes.delete(1, bucket, replication=""))
+                must(nodes.request(1, "DELETE", bucket, None, {"x-minio-force-delete": "true"}))
+        if event == "restart":
+            nodes.start(1)
+            assert eventually(lambda: resync_status(nodes, bucket).get("replicationCount") == 1)
+            assert eventually(lambda: resync_status(nodes, bucket)["resyncStatus"] == "Completed")
+        else:
+            assert not eventually(lambda: nodes.processes[1].poll() is not None, 5)
+
+
+@fixed_by("resync-runs-to-its-end", fails_on="2.0.0", count=1, drives=2, environment=NO_SCANNER)
+def test_cancelled_resync_stays_cancelled_and_stops_no_other(nodes: Nodes) -> None:
+    def command(verb: str) -> None:
+        nodes.mc(1, "admin", "replicate", "resync", verb, "s3", "new", new=site.url(1))
+
+    def state() -> str:
+        return str(resync_status(nodes, "/probe").get("resyncStatus"))
+
+    with other_site(nodes) as site:
+        link_sites(nodes, site)
+        arrive(nodes, "/probe/key")
+        with site.hold_lock("/probe/key"):
+            command("start")
+            until("the resync", lambda: state() == "Ongoing")
+            command("cancel")
+        assert eventually(lambda: state() == "Canceled", 10)
+        command("start")
+        assert eventually(lambda: state() == "Completed")
+
+
+@fixed_by("targets-keep-edits", **ONE)
+def test_two_edits_of_a_target_both_stay(nodes: Nodes) -> None:
+    with other_site(nodes) as site, ThreadPoolExecutor() as pool:
+        bucket = replicate(nodes, site)
+        target = targets(nodes, bucket)[0]
+        edits = {"sync": {"replicationSync": True}, "proxy": {"disableProxy": False}}
+        site.freeze(1)
+        sent = [
+            pool.submit(
+                nodes.request,
+                1,
+                "PUT",
+                f"{ADMIN}/set-remote-target",
+                {"bucket": bucket[1:], "update": "true", name: "true"},
+                body=sealed(json.dumps({"arn": target["arn"], **edit})),
+            )
+            for name, edit in edits.items()
+        ]
+        wait(sent, 3)  # Each has read the target by now, or waits for the other.
+        site.thaw(1)
+        for each in sent:
+            must(each.result())
+        target = targets(nodes, bucket)[0]
+        assert (target["replicationSync"], target["disableProxy"]) == (True, False)
