@@ -5,6 +5,7 @@ package cmd
 
 import (
 	"context"
+	"slices"
 
 	"github.com/google/uuid"
 	"github.com/minio/pkg/v3/sync/errgroup"
@@ -17,7 +18,21 @@ func (z *erasureServerPools) deleteKey(ctx context.Context, bucket, object strin
 	if err := z.checkKeyRemoval(ctx, bucket, object, until); err != nil {
 		return err
 	}
-	for _, pool := range z.serverPools {
+	pools := z.serverPools
+	if !until.IsZero() {
+		// The caller has judged the key by its version of that time. Without it, an older one is current.
+		current, last, err := z.getLatestObjectInfoWithIdx(ctx, bucket, object, ObjectOptions{NoLock: true, NoAuditLog: true})
+		switch {
+		case err != nil && !current.DeleteMarker && !isMissing(err):
+			return err
+		case last < 0:
+		case current.ModTime.Before(until) || !current.VersionPurgeStatus.Empty():
+			return PreConditionFailed{}
+		default: // Its pool comes last, so that a failure uncovers no older version.
+			pools = slices.Concat(pools[:last], pools[last+1:], pools[last:last+1])
+		}
+	}
+	for _, pool := range pools {
 		if err := pool.getHashedSet(object).saveLockedCopies(ctx, bucket, object); err != nil {
 			return err
 		}

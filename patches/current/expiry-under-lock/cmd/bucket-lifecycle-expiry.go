@@ -84,6 +84,17 @@ func expiryHides(action lifecycle.Action, read ObjectOptions) bool {
 	return !staysBelowMarker && !action.DeleteRestored()
 }
 
+// readMisses is expiryHides for a version that was read. Its pool takes it for current if the newer ones
+// are in another, and what is due for a current version is then not due for it.
+func readMisses(ctx context.Context, api ObjectLayer, action lifecycle.Action, version ObjectInfo, read ObjectOptions) bool {
+	hides := expiryHides(action, read)
+	if z, pooled := api.(*erasureServerPools); !hides || !pooled || z.SinglePool() || read.VersionID == "" || !version.IsLatest {
+		return hides
+	}
+	current, err := api.GetObjectInfo(ctx, version.Bucket, version.Name, ObjectOptions{NoLock: true, NoAuditLog: true})
+	return err == nil && current.ModTime.Equal(version.ModTime)
+}
+
 // hasExpired says whether reads already miss a current version. If-None-Match must then miss it, too.
 func hasExpired(current ObjectInfo) bool {
 	rules, err := globalLifecycleSys.Get(current.Bucket)
@@ -205,6 +216,8 @@ func (e dueExpiry) announce(ctx context.Context, source lcEventSrc) {
 	switch {
 	case e.effect == expiryEndsRestore:
 		return
+	case e.effect == expiryAddsMarker:
+		notice.EventName = event.ObjectRemovedDeleteMarkerCreated
 	case e.event.Action == lifecycle.DeleteAllVersionsAction:
 		notice.EventName = event.ObjectRemovedDeleteAllVersions
 	case e.event.Action == lifecycle.DelMarkerDeleteAllVersionsAction:

@@ -106,8 +106,11 @@ func remoteContentInUse(ctx context.Context, api ObjectLayer, free ObjectInfo) b
 	if !ok {
 		return false
 	}
-	object := encodeDirObject(free.Name)
-	for _, pool := range z.serverPools {
+	object, pools := encodeDirObject(free.Name), z.serverPools
+	if z.movedSince(UTCNow().Add(-moveMargin)) {
+		pools = slices.Concat(pools, pools) // The key may move to a pool that was already read.
+	}
+	for _, pool := range pools {
 		files, errs := readAllRawFileInfo(ctx, pool.getHashedSet(object).getDisks(), free.Bucket, object, false)
 		answered := 0
 		for i, file := range files {

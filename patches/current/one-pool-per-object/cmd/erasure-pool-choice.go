@@ -16,11 +16,16 @@ func (z *erasureServerPools) choosePool(ctx context.Context, bucket, object stri
 	if pool := z.leavingPoolWithoutQuorum(ctx, bucket, object, locked); pool >= 0 {
 		return pool, nil
 	}
-	found, _, err := z.getPoolInfoExistingWithOpts(ctx, bucket, object, ObjectOptions{NoLock: locked, SkipDecommissioned: true, SkipRebalancing: true})
+	found, holders, err := z.getPoolInfoExistingWithOpts(ctx, bucket, object, ObjectOptions{NoLock: locked, SkipDecommissioned: true, SkipRebalancing: true})
 	if err != nil && !isErrObjectNotFound(err) {
 		return -1, err
 	}
-	// Only a write to its own pool can replace a copy without a read quorum.
+	// Only a write to its own pool can replace a copy without a read quorum, which fails reads of any other.
+	for _, holder := range holders {
+		if isErrReadQuorum(holder.Err) && !slices.Contains(getDiskInfos(ctx, z.serverPools[holder.Index].getHashedSet(object).getDisks()...), nil) {
+			return holder.Index, nil
+		}
+	}
 	if err == nil && (isErrReadQuorum(found.Err) || !z.isFull(ctx, found.Index, bucket, object, size)) {
 		return found.Index, nil
 	}
@@ -57,4 +62,41 @@ func (z *erasureServerPools) checkPartRoom(ctx context.Context, pool int, bucket
 		return err
 	}
 	return toObjectErr(errDiskFull)
+}
+
+// preferredPoolUnread fails a change of metadata if a pool without a read quorum may have a copy that
+// reads prefer to the one found: a newer write, or the same version in an earlier pool.
+func preferredPoolUnread(pools []PoolObjInfo, found PoolObjInfo, opts ObjectOptions) error {
+	overwritable := opts.VersionID == "" || opts.VersionID == nullVersionID
+	for _, pool := range pools {
+		if opts.MetadataChg && isErrReadQuorum(pool.Err) && (overwritable || pool.Index < found.Index) {
+			return pool.Err
+		}
+	}
+	return nil
+}
+
+// poolForNamedMarker returns the pool for a delete marker that brings its version ID. In another pool
+// than that of a version with this ID, it would replace that version without a look at its locks.
+func (z *erasureServerPools) poolForNamedMarker(ctx context.Context, bucket, object, versionID string, current int) (int, error) {
+	found, pool, err := z.getLatestObjectInfoWithIdx(ctx, bucket, object, ObjectOptions{VersionID: versionID, NoLock: true, NoAuditLog: true})
+	switch {
+	case err == nil || found.DeleteMarker:
+		return pool, nil
+	case isMissing(err):
+		return current, nil
+	}
+	return current, err
+}
+
+// copyOutOfReach says whether a pool that can take no delete may have a copy. If another pool removed
+// its newer one, that copy would become current. Only such pools are read. The caller holds the key's lock.
+func (z *erasureServerPools) copyOutOfReach(ctx context.Context, bucket, object, versionID string) bool {
+	return slices.ContainsFunc(z.setsOf(object), func(set *erasureObjects) bool {
+		if disks := set.getDisks(); 2*countOnlineDisks(disks) > len(disks) {
+			return false
+		}
+		found, err := set.GetObjectInfo(ctx, bucket, object, ObjectOptions{VersionID: versionID, NoLock: true, NoAuditLog: true})
+		return !isMissing(err) || found.DeleteMarker
+	})
 }

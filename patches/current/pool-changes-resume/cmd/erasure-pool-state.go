@@ -7,6 +7,7 @@ package cmd
 
 import (
 	"context"
+	"net/http"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -85,6 +86,45 @@ func (z *erasureServerPools) changePoolState(ctx context.Context, change func() 
 	}
 	globalNotificationSys.ReloadPoolMeta(ctx)
 	return nil
+}
+
+var errNoPoolLeft = AdminError{
+	Code:       "XMinioDecommissionNotAllowed",
+	Message:    "No pool would be left to take the objects. Add a pool, or return a stopped one to service",
+	StatusCode: http.StatusBadRequest,
+}
+
+// beginDecommission applies the change that suspends these pools, unless a decommission runs or no pool
+// would be left. Each pool's first node begins its own, so the stored state decides, under a cluster lock.
+func (z *erasureServerPools) beginDecommission(ctx context.Context, pools []int, change func() error) error {
+	unlock, err := lockSettings(ctx, poolMetaName)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	var stored poolMeta
+	if err := stored.load(ctx, z.serverPools[0], z.serverPools); err != nil {
+		return err
+	}
+
+	z.poolMetaMutex.Lock()
+	defer z.poolMetaMutex.Unlock()
+	for _, state := range stored.Pools {
+		if pool := z.poolNamed(state.CmdLine); pool >= 0 && !slices.Contains(pools, pool) && z.decommissionCancelers[pool] == nil {
+			z.adoptPoolState(pool, state)
+		}
+	}
+	left := false
+	for pool, state := range z.poolMeta.Pools {
+		if state.Decommission.active() {
+			return errDecommissionAlreadyRunning
+		}
+		left = left || state.Decommission == nil && !slices.Contains(pools, pool)
+	}
+	if !left {
+		return errNoPoolLeft
+	}
+	return z.changePoolState(ctx, change)
 }
 
 // stopDecommission cancels a decommission, also one that no node runs. With recommission, the pool takes new objects again.

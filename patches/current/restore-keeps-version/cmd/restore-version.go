@@ -9,12 +9,43 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"net/http"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/minio/minio/internal/bucket/lifecycle"
 	xhttp "github.com/minio/minio/internal/http"
 )
+
+// beginRestore gives a restored copy a new end, or else marks the version as being restored. It then returns
+// release, for the end of the download. Only the claim shows that a restore runs: the mark outlives its node.
+func beginRestore(ctx context.Context, api ObjectLayer, version ObjectInfo, days int) (release func(), code APIErrorCode) {
+	status := completedRestoreObj(lifecycle.ExpectedExpiryTime(UTCNow(), days))
+	if version.IsRemote() {
+		name := getSHA256Hash([]byte(pathJoin(version.Bucket, version.TransitionedObject.Name, cmp.Or(version.VersionID, nullVersionID))))
+		claim := api.NewNSLock(minioMetaBucket, pathJoin("restores", name))
+		held, err := claim.GetLock(GlobalContext, newDynamicTimeout(time.Second, time.Second))
+		if err != nil && version.RestoreOngoing {
+			return nil, ErrObjectRestoreAlreadyInProgress
+		}
+		if err != nil {
+			return nil, toAPIErrorCode(ctx, err)
+		}
+		status, release = ongoingRestoreObj(), func() { claim.Unlock(held) }
+	}
+	if setRestoreStatus(GlobalContext, api, version, map[string]string{
+		xhttp.AmzRestore:            status.String(),
+		xhttp.AmzRestoreExpiryDays:  strconv.Itoa(days),
+		xhttp.AmzRestoreRequestDate: UTCNow().Format(http.TimeFormat),
+	}) == nil {
+		return release, ErrNone
+	}
+	if release != nil {
+		release()
+	}
+	return nil, ErrInvalidObjectState
+}
 
 // setRestoreStatus adds the restore headers to a version, unless the version or its restore status
 // has changed since the caller read it.
@@ -22,7 +53,7 @@ func setRestoreStatus(ctx context.Context, api ObjectLayer, read ObjectInfo, sta
 	_, err := api.PutObjectMetadata(ctx, read.Bucket, read.Name, ObjectOptions{
 		VersionID: cmp.Or(read.VersionID, nullVersionID),
 		EvalMetadataFn: func(stored *ObjectInfo, _ error) (none ReplicateDecision, err error) {
-			if stored.TransitionedObject != read.TransitionedObject || stored.IsRemote() != read.IsRemote() || stored.RestoreOngoing {
+			if stored.TransitionedObject != read.TransitionedObject || stored.IsRemote() != read.IsRemote() || stored.RestoreOngoing != read.RestoreOngoing {
 				return none, InvalidObjectState{Bucket: read.Bucket, Object: read.Name}
 			}
 			maps.Copy(stored.UserDefined, status)

@@ -419,10 +419,8 @@ func versionsLeft(listed []FileInfo) (count int) {
 // deleteVersionInPools deletes a version in each pool that has it. During a move, two pools do.
 // It fails before any change if a pool is offline, because that pool may have a copy.
 func (z *erasureServerPools) deleteVersionInPools(ctx context.Context, bucket, object string, opts ObjectOptions) (deleted ObjectInfo, err error) {
-	for _, set := range z.setsOf(object) {
-		if disks := set.getDisks(); 2*countOnlineDisks(disks) < len(disks) {
-			return deleted, InsufficientWriteQuorum{}
-		}
+	if z.copyOutOfReach(ctx, bucket, object, opts.VersionID) {
+		return deleted, InsufficientWriteQuorum{}
 	}
 	err = VersionNotFound{Bucket: bucket, Object: object, VersionID: opts.VersionID}
 	for _, pool := range z.serverPools {

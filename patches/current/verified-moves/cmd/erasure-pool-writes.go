@@ -156,6 +156,9 @@ func (z *erasureServerPools) followRebalance(ctx context.Context) {
 // everyPool is the target of a delete that removes data, or whose key was not found.
 const everyPool = -1
 
+// noPool is the target of a delete that must fail without a change.
+const noPool = -2
+
 // deleteTargets chooses one pool for each delete marker of a bulk delete: that of the key's current
 // version. The caller holds the keys' locks.
 func (z *erasureServerPools) deleteTargets(ctx context.Context, bucket string, objects []ObjectToDelete, opts ObjectOptions) []int {
@@ -176,7 +179,14 @@ func (z *erasureServerPools) deleteTargets(ctx context.Context, bucket string, o
 				}
 				return nil
 			}, i)
+			continue
 		}
+		reads.Go(func() error {
+			if z.copyOutOfReach(ctx, bucket, object.ObjectName, object.VersionID) {
+				targets[i] = noPool
+			}
+			return nil
+		}, i)
 	}
 	reads.Wait()
 	return targets
