@@ -46,6 +46,11 @@ const (
 
 var errMetadataTooLarge = errors.New("the object's metadata is too large")
 
+// listenerEvents has room for the events of one bulk delete, however few requests the node takes.
+func listenerEvents() int {
+	return min(max(globalAPIConfig.getRequestsPoolCapacity(), maxDeleteList), maxListenerEvents)
+}
+
 // overLimit is an admin request's error for input beyond a limit.
 func overLimit(format string, values ...any) error {
 	return AdminError{Code: "InvalidArgument", Message: fmt.Sprintf(format, values...), StatusCode: http.StatusBadRequest}

@@ -7,6 +7,8 @@ package cmd
 // to 2 KiB back until the handler returns, so only handlers with a longer one must mind the order.
 
 import (
+	"slices"
+
 	"github.com/minio/minio/internal/event"
 	"github.com/minio/pkg/v3/sync/errgroup"
 )
@@ -31,6 +33,17 @@ func (evnot *EventNotifier) rulesOf(bucket string) event.RulesMap {
 		evnot.bucketRulesMap[bucket], evnot.rulesSource[bucket] = rules, config
 	}
 	return rules
+}
+
+// shownRules returns a copy without the rules whose target this node lacks. They apply again when it returns.
+func (evnot *EventNotifier) shownRules(stored *event.Config) event.Config {
+	evnot.RLock()
+	defer evnot.RUnlock()
+	shown := *stored
+	shown.QueueList = slices.DeleteFunc(slices.Clone(stored.QueueList), func(queue event.Queue) bool {
+		return !evnot.targetList.Exists(queue.ARN.TargetID)
+	})
+	return shown
 }
 
 // sendEvents stores the events of one request together, so that they share their syncs.

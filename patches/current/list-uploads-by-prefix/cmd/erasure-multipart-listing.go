@@ -142,8 +142,11 @@ func (er erasureObjects) walkUploads(ctx context.Context, prefix string, found f
 
 func (z *erasureServerPools) listUploadsByPrefix(ctx context.Context, bucket, prefix, keyMarker, uploadIDMarker, delimiter string, maxUploads int) (ListMultipartsInfo, error) {
 	result := ListMultipartsInfo{MaxUploads: maxUploads, KeyMarker: keyMarker, UploadIDMarker: uploadIDMarker, Prefix: prefix, Delimiter: delimiter}
-	if err := checkListMultipartArgs(ctx, bucket, prefix, "", uploadIDMarker, delimiter); err != nil {
+	if err := checkListMultipartArgs(ctx, bucket, "", "", uploadIDMarker, delimiter); err != nil {
 		return result, err
+	}
+	if !startsKeys(prefix) {
+		return result, z.listNothing(ctx, bucket, prefix)
 	}
 	if _, err := z.GetBucketInfo(ctx, bucket, BucketOptions{}); err != nil {
 		return result, toObjectErr(err, bucket)
@@ -156,7 +159,7 @@ func (z *erasureServerPools) listUploadsByPrefix(ctx context.Context, bucket, pr
 			err := set.walkUploads(ctx, bucket+SlashSeparator+prefix, func(hashedName, uploadID, name string) {
 				if known, ok := z.mpCache.Load(uploadID); name == "" && ok {
 					name = known.Bucket + SlashSeparator + known.Object
-				} else if name == "" && hashedName == exact {
+				} else if name == "" && hashedName == exact && IsValidObjectPrefix(prefix) {
 					name = bucket + SlashSeparator + prefix
 				}
 				if key, ours := strings.CutPrefix(name, bucket+SlashSeparator); ours && strings.HasPrefix(key, prefix) {

@@ -6,6 +6,10 @@ package cmd
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/minio/pkg/v3/sync/errgroup"
 )
 
 // hasPart says whether a drive's answer has the part at that index with that content.
@@ -75,4 +79,67 @@ func fewestHolders(disks []StorageAPI, parts []ObjectPartInfo, ofDrives [][]*Obj
 		fewest = min(fewest, holders)
 	}
 	return fewest
+}
+
+// electPart returns the copy of a part that a quorum has. Drives that lack the part do not vote, and of two halves the newer wins.
+func electPart(ofDrives [][]*ObjectPartInfo, parts, index, quorum int) (elected *ObjectPartInfo) {
+	most := 0
+	for _, ofDrive := range ofDrives {
+		if len(ofDrive) != parts || ofDrive[index] == nil || ofDrive[index].ETag == "" {
+			continue
+		}
+		candidate, votes := ofDrive[index], 0
+		if elected != nil && candidate.ETag == elected.ETag {
+			continue
+		}
+		for _, other := range ofDrives {
+			if len(other) == parts && hasPart(other, index, candidate.ETag) {
+				votes++
+			}
+		}
+		if votes > most || votes == most && candidate.ModTime.After(elected.ModTime) {
+			elected, most = candidate, votes
+		}
+	}
+	if most < quorum {
+		return nil
+	}
+	return elected
+}
+
+// readWholeParts omits the parts that a completion could not use.
+func readWholeParts(ctx context.Context, disks []StorageAPI, bucket string, paths []string, numbers []int, quorum int) ([]ObjectPartInfo, error) {
+	parts, ofDrives, err := readPartsOfDrives(ctx, disks, bucket, paths, numbers, quorum)
+	if err == nil && partsUndecided(parts, ofDrives, quorum) {
+		return nil, errErasureReadQuorum
+	}
+	return slices.DeleteFunc(parts, func(part ObjectPartInfo) bool { return part.Error != "" }), err
+}
+
+// keepOnlyParts prepares an upload's directory for the commit, which moves all of it. The parts that the
+// completion omits would take room that no listing or quota counts.
+func (er erasureObjects) keepOnlyParts(ctx context.Context, dir string, parts []ObjectPartInfo) {
+	kept, descriptions := make(map[string]bool, len(parts)), make([]string, len(parts))
+	for i, part := range parts {
+		name := fmt.Sprintf("part.%d", part.Number)
+		kept[name], kept[name+".meta"], descriptions[i] = true, true, pathJoin(dir, name+".meta")
+	}
+	disks := er.getDisks()
+	group := errgroup.WithNErrs(len(disks))
+	for i, disk := range disks {
+		if disk == nil {
+			continue
+		}
+		group.Go(func() error {
+			paths := slices.Clip(descriptions)
+			names, _ := disk.ListDir(ctx, "", minioMetaMultipartBucket, dir, -1)
+			for _, name := range names {
+				if strings.HasPrefix(name, "part.") && !kept[name] {
+					paths = append(paths, pathJoin(dir, name))
+				}
+			}
+			return disk.DeleteBulk(ctx, minioMetaMultipartBucket, paths...)
+		}, i)
+	}
+	group.Wait()
 }

@@ -5,6 +5,7 @@ package kafka
 
 import (
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"github.com/IBM/sarama"
@@ -12,6 +13,30 @@ import (
 
 // drainTimeout is how long the entries of a cancelled target can take to leave its queue.
 const drainTimeout = 10 * time.Second
+
+// startSender sends the queue in memory, also if Cancel follows at once. What the closed producer cannot take counts as failed.
+func (h *Target) startSender() {
+	h.logChMu.RLock()
+	defer h.logChMu.RUnlock()
+	if queue := h.logCh; queue != nil {
+		h.wg.Go(func() {
+			for entry := range queue {
+				if h.isClosed() {
+					atomic.AddInt64(&h.totalMessages, 1)
+					atomic.AddInt64(&h.failedMessages, 1)
+				} else {
+					h.logEntry(entry)
+				}
+			}
+		})
+	}
+}
+
+func (h *Target) isClosed() bool {
+	h.closeMu.RLock()
+	defer h.closeMu.RUnlock()
+	return h.closed
+}
 
 // produce fails once the producer is closed. The producer itself would panic.
 func (h *Target) produce(message *sarama.ProducerMessage) error {

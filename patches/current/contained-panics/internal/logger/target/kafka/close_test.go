@@ -38,7 +38,7 @@ func TestCancelledTargetSendsItsQueueAndThenRefuses(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	go target.startKafkaLogger()
+	target.startSender()
 	<-producer.sent
 	target.Cancel()
 	if len(producer.sent) != 49 || target.send("late") == nil {

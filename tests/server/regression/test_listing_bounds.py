@@ -1,0 +1,133 @@
+# Copyright: (c) 2026, the oracle1.minio maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A listing takes any prefix and marker, and no single entry spoils its page."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from xml.etree import ElementTree
+
+import pytest
+
+from tests.server.regression.test_integrity_listings import fill
+from tests.server.regression.test_integrity_pages import expected, walk
+from tests.support.integrity import fixed_by
+from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.s3 import must
+from tests.support.waiting import eventually
+
+pytestmark = pytest.mark.nightly
+STARTS = {"v1": "marker", "list-type": "start-after", "versions": "key-marker"}
+APIS = {"v1": {}, "list-type": {"list-type": "2"}, "versions": {"versions": ""}}
+KMS = {"MINIO_KMS_SECRET_KEY": "key:" + "A" * 43 + "="}
+
+
+def differences(nodes: Nodes, keys: list[str], *choices: tuple) -> list[tuple]:
+    """List with each API and delimiter, and each of the prefixes, markers and page sizes."""
+    bucket, wrong = nodes.bucket(), []
+    fill(nodes, bucket, keys)
+    for api, delimiter, prefix, after, size in itertools.product(STARTS, ("", "/"), *choices):
+        query = {"delimiter": delimiter, "prefix": prefix} | ({STARTS[api]: after} if after else {})
+        if nodes.request(1, "GET", bucket, query | APIS[api] | {"max-keys": "0"}).status != 200:
+            wrong.append((api, query, "is refused"))
+        elif (names := walk(nodes, bucket, api, size, **query)) != expected(
+            delimiter, keys, prefix, after
+        ):
+            wrong.append((api, query, size, names))
+    return wrong
+
+
+@fixed_by("listing-pages", fails_on="2.0.0")
+def test_prefix_and_marker_are_compared_as_text(nodes: Nodes) -> None:
+    keys = ["..b", ".a", "a", "d/..b", "d/.a", "d/e", "d/e[", "z"]
+    prefixes = ("", ".", "..", "d/", "d/.", "d/..", "d//", "d/../", "../", "./d", "d/../z")
+    assert differences(nodes, keys, prefixes, ("", ".", "d/../e", "zz"), (2,))[:5] == []
+    bucket, tagged = nodes.bucket(), "a[minio_cache:v2,return:]"
+    fill(nodes, bucket, ["a0", tagged, "b"])
+    assert nodes.list(1, bucket, **{"start-after": tagged}).all("Key") == ["b"]
+    assert nodes.list(1, "/absent", prefix="a//").status == 404
+    assert nodes.get(1, bucket, versions="", **{"version-id-marker": "null"}).status == 400
+    nodes.begin_upload(1, f"{bucket}/d/.a")
+    for prefix, names in (("d/.", ["d/.a"]), ("d/../d/", [])):
+        assert must(nodes.get(1, bucket, uploads="", prefix=prefix)).all("Key") == names
+    # Other requests and other parameters keep their check.
+    assert nodes.get(1, f"{bucket}/b", prefix="..").status == 400
+    assert nodes.get(1, bucket, versions="", **{"version-id-marker": ".."}).status == 400
+
+
+@fixed_by("listing-pages")
+def test_folder_objects_and_their_neighbours_are_listed_from_any_marker(nodes: Nodes) -> None:
+    long = "l" * 252
+    keys = ["a!", "a-1", "a-2", "a/", "a/1", "a/2", "a0", "b/", "b/c/", "b/c/1", "c/", "c/1"]
+    markers = ("", "a", "a-1", "a/", "a/1", "b/", "b/c/")
+    assert differences(nodes, keys, ("",), markers, (1, 2)) == []
+    assert differences(nodes, [f"{long}/1", f"{long}/2"], (f"{long}/",), ("",), (1,)) == []
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["a", "b"])
+    query = {"key-marker": "a", "version-id-marker": "null", "max-keys": "0"}
+    assert must(nodes.get(1, bucket, versions="", **query)).all("Key") == []
+
+
+@fixed_by("listing-pages", fails_on="2.0.0")
+def test_scan_that_cannot_be_resumed_is_given_up(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, list("abcde"))
+
+    def after(node: int, marker: str) -> str:
+        return must(nodes.get(node, bucket, marker=marker, **{"max-keys": "1"})).one("NextMarker")
+
+    marker = after(1, "a[minio_cache:v2,return:]")
+    scan = re.findall("id:(.*?),", marker)[0]
+    assert scan in after(1, marker)
+    for node in nodes.all:
+        after(node, marker.replace(",p:0,", ",p:9,"))
+    assert eventually(lambda: scan not in after(1, marker), 5)
+
+
+@fixed_by("s3-details", fails_on="2.0.0")
+def test_name_of_metadata_cannot_break_a_listing(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    must(nodes.request(1, "PUT", f"{bucket}/a", None, {"x-amz-meta-a$b": "1", "x-amz-meta-c": "2"}))
+    must(nodes.request(1, "PUT", f"{bucket}/b", {"x-amz-meta-a><forged": "1"}))
+    for query in ({"list-type": "2"}, {"versions": ""}):
+        page = must(nodes.get(1, bucket, metadata="true", **query))
+        assert (page.all("Key"), page.all("X-Amz-Meta-C")) == (["a", "b"], ["2"])
+        assert not re.search(rb"\$|forged", page.body)
+        ElementTree.fromstring(page.body)
+    assert nodes.get(1, f"{bucket}/a").headers["x-amz-meta-a$b"] == "1"
+
+
+@fixed_by("s3-details", fails_on="2.0.0", count=1, standalone=["drive"], environment=KMS)
+def test_encrypted_object_with_an_odd_etag_does_not_fail_its_page(nodes: Nodes) -> None:
+    bucket, etags = nodes.bucket(), []
+    # A replica keeps the ETag of its source, which another product may have made.
+    for key, etag in (("a", ""), ("b", "not-hexadecimal"), ("c", "ab" * 48), ("d", "")):
+        headers = {"x-amz-server-side-encryption": "AES256"}
+        headers |= {"x-minio-source-etag": etag} if etag else {}
+        etags.append(must(nodes.request(1, "PUT", f"{bucket}/{key}", None, headers, b"x")).etag)
+    page = nodes.list(1, bucket)
+    assert (page.all("Key"), page.all("Size")) == (list("abcd"), ["1"] * 4)
+    assert all(etags[at].strip('"') in page.all("ETag")[at] for at in (0, 3))
+
+
+@fixed_by(
+    "majority-beats-newer-copy", count=1, drives=4, standalone=["drive"], environment=NO_SCANNER
+)
+def test_copy_with_another_parity_on_one_drive_does_not_hide_the_object(nodes: Nodes) -> None:
+    bucket, keys = nodes.bucket(), []
+    classes = ("STANDARD", "REDUCED_REDUNDANCY")
+    for lone, newer, order in itertools.product(range(1, 5), (False, True), (1, -1)):
+        keys.append(key := f"{lone}-{newer}-{order}")
+        files = [nodes.drive(1, drive) / bucket[1:] / key / "xl.meta" for drive in range(1, 5)]
+        first, second = classes[::order]
+        must(nodes.put(1, f"{bucket}/{key}", b"x" * (1 if newer else 2), x_amz_storage_class=first))
+        older = {file: file.read_bytes() for file in files if (file == files[lone - 1]) != newer}
+        must(
+            nodes.put(1, f"{bucket}/{key}", b"x" * (2 if newer else 1), x_amz_storage_class=second)
+        )
+        for file, content in older.items():
+            file.write_bytes(content)
+    for page in (nodes.list(1, bucket), nodes.get(1, bucket, versions="")):
+        assert (page.all("Key"), set(page.all("Size"))) == (sorted(keys), {"1"})
