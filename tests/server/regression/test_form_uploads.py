@@ -17,6 +17,7 @@ import pytest
 import requests
 
 from tests.server.regression.test_object_copies import OLD_KEY, with_tls
+from tests.server.regression.test_object_locks import add_account
 from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
@@ -122,27 +123,27 @@ def test_file_name_does_not_lead_out_of_the_signed_prefix(nodes: Nodes) -> None:
     assert not nodes.list(1, bucket).all("Key")
 
 
-def deny_uploads(nodes: Nodes, bucket: str, condition: Any) -> None:
-    denial = {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject", "Condition": condition}
-    statements = [denial | {"Resource": f"arn:aws:s3:::{bucket[1:]}/*"}]
-    document = json.dumps({"Version": "2012-10-17", "Statement": statements})
-    must(nodes.set(1, bucket, "policy", document.encode()))
+def statuses_under(nodes: Nodes, denied: Any, *forms: tuple[str, Texts]) -> list[int]:
+    """Send forms, each with a signature version and fields, as a user whose policy has a Deny."""
+    allow = {"Effect": "Allow", "Action": "s3:PutObject", "Resource": "arn:aws:s3:::*"}
+    statements = [allow, allow | {"Effect": "Deny", "Condition": denied}]
+    keys, bucket, statuses = add_account(nodes, "sender", statements), nodes.bucket(), []
+    for version, fields in forms:
+        client = nodes.endpoint().boto3(*keys, signature_version=version)
+        listed = [{name: value} for name, value in fields.items()]
+        form = client.generate_presigned_post(bucket[1:], "key", dict(fields), listed)
+        statuses.append(post(nodes, bucket, form["fields"]).status)
+    return statuses
 
 
-@fixed_by("conditions-see-used-values", **ONE)
+@fixed_by("deny-binds-everybody", count=1, standalone=["drive"])
 def test_condition_sees_the_signature_version_of_a_form(nodes: Nodes) -> None:
-    bucket = nodes.bucket()
-    deny_uploads(nodes, bucket, {"StringNotEquals": {"s3:signatureversion": "AWS4-HMAC-SHA256"}})
-    for version, status in (("s3", 403), ("s3v4", 204)):
-        form = nodes.s3(signature_version=version).generate_presigned_post(bucket[1:], "key")
-        assert post(nodes, bucket, form["fields"]).status == status
+    denied = {"StringNotEquals": {"s3:signatureversion": "AWS4-HMAC-SHA256"}}
+    assert statuses_under(nodes, denied, ("s3", {}), ("s3v4", {})) == [403, 204]
 
 
-@fixed_by("one-check-for-every-way", **ONE)
+@fixed_by("deny-binds-everybody", count=1, standalone=["drive"])
 def test_condition_sees_the_customer_algorithm_of_a_form(nodes: Nodes) -> None:
+    denied = {"Null": {"s3:x-amz-server-side-encryption-customer-algorithm": "false"}}
     with with_tls(nodes) as server:
-        bucket = server.bucket()
-        name = "s3:x-amz-server-side-encryption-customer-algorithm"
-        deny_uploads(server, bucket, {"Null": {name: "false"}})
-        assert post(server, bucket, sign(server, bucket, "key")).status == 204
-        assert post(server, bucket, sign(server, bucket, "key", **OLD_KEY)).status == 403
+        assert statuses_under(server, denied, ("s3v4", OLD_KEY), ("s3v4", {})) == [403, 204]

@@ -27,14 +27,18 @@ GOVERNED = {MODE: "GOVERNANCE", UNTIL: "2090-01-01T00:00:00Z"}
 WITH_LOCK = {"x-amz-bucket-object-lock-enabled": "true"}
 
 
+def add_account(nodes: Nodes, name: str, statements: Any) -> tuple[str, str]:
+    document = json.dumps({"Version": "2012-10-17", "Statement": statements}).encode()
+    must(nodes.request(1, "PUT", f"{ADMIN}/add-canned-policy", {"name": name}, body=document))
+    nodes.mc(1, "--insecure", "admin", "user", "add", "s3", name, "a-long-secret")
+    nodes.mc(1, "--insecure", "admin", "policy", "attach", "s3", name, "--user", name)
+    return name, "a-long-secret"
+
+
 def replicator(nodes: Nodes, name: str, *denied: str) -> tuple[str, str]:
     statements = [{"Effect": "Allow", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}]
     statements += [statements[0] | {"Effect": "Deny", "Action": [action]} for action in denied]
-    document = json.dumps({"Version": "2012-10-17", "Statement": statements}).encode()
-    must(nodes.request(1, "PUT", f"{ADMIN}/add-canned-policy", {"name": name}, body=document))
-    nodes.mc(1, "admin", "user", "add", "s3", name, "a-long-secret")
-    nodes.mc(1, "admin", "policy", "attach", "s3", name, "--user", name)
-    return name, "a-long-secret"
+    return add_account(nodes, name, statements)
 
 
 @fixed_by("locks-guard-removals", fails_on="2.0.0", **ONE)
