@@ -8,7 +8,7 @@ bugfixes:
     version whose delete awaits replication for a delete marker, or for one of the versions to keep.
   - >-
     server - while a pool is offline, a legal hold, retention or tag no longer goes to an older version, and a failed delete no longer uncovers
-    an older copy. Both get 503. A delete marker needs only the pool of the current version.
+    an older copy. Both get 503. A delete marker needs only the pool of the current version, and also hides a version in the offline pool.
   - >-
     server - if a key is in two pools, conditions on a new multipart upload see the current object, noncurrent versions go to their tier and
     stay readable, and an overwrite repairs a copy without a quorum.

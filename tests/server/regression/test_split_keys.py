@@ -168,6 +168,18 @@ def test_delete_marker_needs_only_the_pool_of_the_current_version(nodes: Nodes) 
 
 
 @fixed_by("one-pool-per-object", **NEW)
+def test_delete_counts_although_an_older_marker_is_all_that_can_be_read(nodes: Nodes) -> None:
+    key = f"{nodes.bucket(versioned=True)}/key"
+    must(nodes.put(1, key, b"old"))
+    must(nodes.delete(1, key))
+    with kept_for(nodes, key, 1):
+        must(nodes.put(1, key, b"new"))
+    with offline(nodes, 2, 3):
+        assert nodes.delete(1, key).status == 204
+    assert nodes.get(1, key).status == 404
+
+
+@fixed_by("one-pool-per-object", **NEW)
 def test_overwrite_is_readable_although_the_drives_of_another_pool_disagree(nodes: Nodes) -> None:
     key = f"{nodes.bucket()}/key"
     must(nodes.put(1, key, b"first"))
