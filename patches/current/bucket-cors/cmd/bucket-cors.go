@@ -21,6 +21,8 @@ import (
 const (
 	bucketCorsConfig  = "cors.xml"
 	maxBucketCorsSize = 64 << 10
+	// Each requested header is compared with each pattern, before any limit or signature is checked.
+	maxCorsHeaders, maxCorsOrigin = 256, 512
 	// How long a node trusts its copy. Peers announce each change, unless they cannot reach it.
 	bucketCorsValidity = 10 * time.Second
 )
@@ -91,7 +93,8 @@ func bucketCors(r *http.Request) *cors.Config {
 		return nil
 	}
 	bucket, _ := path2BucketObject(path)
-	if _, err = globalBucketMetadataSys.Get(bucket); err != nil && (isReservedOrInvalidBucket(bucket, false) || globalBucketMetadataSys.Initialized()) {
+	// A bucket whose other settings could not be loaded can still have rules. They are read for each request.
+	if _, err = globalBucketMetadataSys.Get(bucket); err != nil && isReservedOrInvalidBucket(bucket, false) {
 		return nil
 	}
 	entry := &cachedCors{config: &cors.Config{}}
@@ -124,10 +127,17 @@ func allowOrigin(header http.Header, r *http.Request, config *cors.Config) bool 
 	if method == "" {
 		method = r.Method
 	}
-	requested := strings.FieldsFunc(strings.Join(r.Header.Values("Access-Control-Request-Headers"), ","), func(c rune) bool { return c == ',' || c == ' ' })
+	list := strings.Join(r.Header.Values("Access-Control-Request-Headers"), ",")
+	if len(list) > maxHeaderSize || len(origin) > maxCorsOrigin {
+		return false
+	}
+	requested := strings.FieldsFunc(list, func(c rune) bool { return c == ',' || c == ' ' })
 	for _, rule := range config.CORSRules {
+		if len(requested) > maxCorsHeaders || !rule.HasAllowedMethod(method) || !rule.HasAllowedOrigin(origin) {
+			continue
+		}
 		headers, allowed := rule.FilterAllowedHeaders(requested)
-		if !allowed || !rule.HasAllowedOrigin(origin) || !rule.HasAllowedMethod(method) {
+		if !allowed {
 			continue
 		}
 		if slices.Contains(rule.AllowedOrigin, "*") {

@@ -10,6 +10,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"math"
 	"path"
 	"slices"
@@ -128,5 +129,25 @@ func keepSwitch(ctx context.Context, client MinioAdmin, name string, fields []*m
 			return append(fields, one.KeyValues[at]), nil
 		}
 	}
+	return fields, err
+}
+
+// withoutQuota removes a new bucket whose quota has been refused, unless it has objects by now.
+func withoutQuota(client MinioClient, bucket string, cause error) error {
+	if removeBucket(client, bucket) != nil {
+		return fmt.Errorf("the bucket exists, but without its quota: %w", cause)
+	}
+	return cause
+}
+
+// dropRetired removes two fields of the page API that the server lacks. It would append them to the allowed origins.
+func dropRetired(name string, fields []*models.ConfigurationKV) (_ []*models.ConfigurationKV, err error) {
+	fields = slices.DeleteFunc(fields, func(field *models.ConfigurationKV) bool {
+		retired := name == "api" && (field.Key == "replication_workers" || field.Key == "replication_failed_workers")
+		if retired && field.Value != "" {
+			err = fmt.Errorf("the server has no setting %s: leave that field empty", field.Key)
+		}
+		return retired
+	})
 	return fields, err
 }

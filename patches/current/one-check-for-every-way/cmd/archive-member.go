@@ -49,3 +49,11 @@ func dateMember(packed time.Time, write objectWrite, opts ObjectOptions) time.Ti
 func defaultClass(meta map[string]string) {
 	meta[xhttp.AmzStorageClass] = cmp.Or(meta[xhttp.AmzStorageClass], storageclass.STANDARD)
 }
+
+// orNoTags takes the result of parsing stored tags. Other builds store invalid ones for a member, and no target accepts them.
+func orNoTags(parsed *tags.Tags, err error) *tags.Tags {
+	if err != nil {
+		parsed, _ = tags.ParseObjectTags("")
+	}
+	return parsed
+}

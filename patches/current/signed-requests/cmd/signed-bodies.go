@@ -103,7 +103,12 @@ func untarVerified(ctx context.Context, r *http.Request, archive io.Reader, put 
 		}
 		archive = cipher.StreamReader{S: cipher.NewCTR(block, iv), R: io.NewSectionReader(file, 0, size)}
 	}
-	return untar(ctx, archive, put, o)
+	if err := untar(ctx, archive, put, o); err != nil {
+		return err
+	}
+	// Padding and a trailer follow the last member. Only after them are the checksum and the ETag known.
+	_, err := io.Copy(io.Discard, archive)
+	return err
 }
 
 // spoolFile creates a file without a name on this node's drive with the most room.

@@ -77,7 +77,16 @@ func checkPolicyKeys(text []byte) error {
 			}
 			seen[strings.ToLower(key)] = true
 			switch strings.ToLower(key) {
-			case "sid", "effect", "principal", "action", "resource", "notresource", "condition":
+			case "sid", "effect", "principal", "action", "condition":
+			case "resource", "notresource":
+				var resources policy.ResourceSet
+				_ = json.Unmarshal(statement[key], &resources)
+				for one := range resources {
+					// The parser takes the first star for the ARN.
+					if strings.HasPrefix(one.String(), "*") && strings.Trim(one.Pattern, "*") != "" {
+						return policy.Errorf("'%v' is no ARN: begin it with %s", one, policy.ResourceARNPrefix)
+					}
+				}
 			case "notaction":
 				var actions policy.ActionSet
 				_ = json.Unmarshal(statement[key], &actions)
