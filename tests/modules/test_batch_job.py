@@ -127,13 +127,11 @@ def test_batch_job_module_reports_an_error_from_the_replication_target(run, othe
     )
 
 
-@pytest.mark.parametrize(
-    ("attempts", "failed", "told"), [(1, 1, "1 failed"), (2, -1, "an unknown number failed")]
-)
+@pytest.mark.parametrize("attempts", [1, 2])
 def test_failing_batch_job_fails_the_task_after_its_last_retry(
-    run, server, other, bucket, attempts, failed, told
+    run, server, other, bucket, attempts
 ):
-    """After retrying a batch job, MinIO marks it neither failed nor complete. The module must still detect the failure."""
+    """A job counts as failed between its attempts, too. The module must wait for the last one."""
     other.boto3().create_bucket(Bucket=bucket)
     policy = other.directory / "policy.json"
     policy.write_text(
@@ -160,14 +158,14 @@ def test_failing_batch_job_fails_the_task_after_its_last_retry(
     params["wait_timeout"] = 20
     result = run("batch_job", params)
     assert (
-        result["failed"] and f"the job ended as failed: 5 objects done, {told}" in result["msg"]
+        result["failed"] and "the job ended as failed: 5 objects done, 1 failed" in result["msg"]
     ), result["msg"]
     [job] = [
         job
         for job in run("batch_job", {"action": "list"})["batch_job"]["jobs"]
         if job["id"] in result["msg"]
     ]
-    assert (job["state"], job["attempts"], job["objects_failed"]) == ("failed", attempts, failed)
+    assert (job["state"], job["attempts"], job["objects_failed"]) == ("failed", attempts, 1)
     assert len(keys(other, bucket)) == 5
 
 

@@ -348,9 +348,7 @@ def test_batch_expiry_removes_only_what_its_numbers_select(nodes: Nodes) -> None
         tried = start(nodes, "expire", bucket=bucket[1:], rules=[named], retry={"attempts": -1})
         if b"Invalid arguments specified" in tried.body:
             accepted.append(named)
-    accepted.append(
-        {"type": "object", "name": "control", "size": {"greaterThan": "0", "lessThan": "2"}}
-    )
+    accepted.append({"type": "object", "name": "control", "size": {"lessThan": "2"}})
     for rule, _version in product(accepted, range(2)):
         must(nodes.put(1, f"{bucket}/{rule['name']}", b"x"))
     for first in range(0, len(accepted), 50):
