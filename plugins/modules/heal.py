@@ -70,8 +70,8 @@ options:
     description:
       - Whether to scan without repairing. Objects that would be healed are counted as healed, and
         C(changed) is false.
-      - Even in a dry run, MinIO removes objects that have too few shards left. These objects were
-        already unreadable.
+      - Objects that have too few shards left are counted as failed. Servers up to 2.0.0
+        remove them even in a dry run. These objects were already unreadable.
     type: bool
     default: false
   wait:
@@ -114,8 +114,8 @@ attributes:
     support: partial
     description: Can run in check mode.
     details:
-      - Starts nothing and reports no change. Only a heal can tell what needs repair, and even
-        MinIO's dry run has side effects.
+      - Starts nothing and reports no change. Only a heal can tell what needs repair, and the
+        dry run of older servers has side effects.
   diff_mode:
     support: none
     description: There is nothing to compare.

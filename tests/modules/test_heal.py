@@ -131,12 +131,13 @@ def test_cluster_wide_heal_restores_a_bucket_that_is_missing_on_one_drive(run, s
 
 @pytest.mark.parametrize("dry_run", [True, False])
 def test_heal_removes_an_object_that_has_lost_read_quorum(run, server, bucket, dry_run):
-    """MinIO deletes an object without read quorum even in a dry run. The documentation of the module `heal` warns of this."""
+    """A dry run only reports it."""
     for number in (1, 2, 3):
         shutil.rmtree(on_drive(server, number, bucket, "b"))
     result = run("heal", {"bucket": bucket, "dry_run": dry_run})
-    assert result["heal"]["removed"] == 1 and result["changed"] is True
-    assert not on_drive(server, 4, bucket, "b").exists()
+    assert result["heal"]["failed" if dry_run else "removed"] == 1
+    assert result["changed"] is not dry_run
+    assert on_drive(server, 4, bucket, "b").exists() is dry_run
 
 
 @pytest.fixture(scope="module")

@@ -630,16 +630,13 @@ REQUESTS = Board(
                 "Traffic by bucket",
                 "Bps",
                 {
-                    # MinIO swaps "sent" and "received" in the minio_bucket_api_* metrics.
+                    # Servers up to 2.0.0 swap "sent" and "received" in the minio_bucket_api_* metrics.
                     f"{way} {{{{bucket}}}}": busiest(
                         5,
-                        f"minio_bucket_traffic_{ours}_bytes",
-                        f"minio_bucket_api_traffic_{theirs}_bytes",
+                        f"minio_bucket_traffic_{name}_bytes",
+                        f"minio_bucket_api_traffic_{name}_bytes",
                     )
-                    for way, ours, theirs in (
-                        ("in", "received", "sent"),
-                        ("out", "sent", "received"),
-                    )
+                    for way, name in (("in", "received"), ("out", "sent"))
                 },
                 says="The five buckets with most traffic in each direction.",
             ),

@@ -229,7 +229,9 @@ def test_requests_for_absent_buckets_do_not_stay_in_memory(nodes: Nodes) -> None
 @fixed_by("bounded-requests", fails_on="2.0.0")
 def test_size_that_a_node_states_reserves_no_memory(nodes: Nodes) -> None:
     meter, secret = Meter(nodes), ROOT_USER[1].encode()
-    bearer = token("HS512", lambda text: hmac.digest(secret, text, "sha512"), sub=ROOT_USER[0])
+    bearer = token(
+        "HS512", lambda text: hmac.digest(secret, text, "sha512"), accessKey=ROOT_USER[0]
+    )
     file = {"vol": "probe", "fp": "absent"}
     for method, call, query in (
         ("GET", "rfile", {**file, "offset": "0", "length": str(1 << 36)}),

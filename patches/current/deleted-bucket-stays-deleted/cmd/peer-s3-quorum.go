@@ -202,6 +202,9 @@ func (z *erasureServerPools) healBucketByQuorum(ctx context.Context, bucket stri
 	if err != nil || !exists {
 		return madmin.HealResultItem{Type: madmin.HealItemBucket, Bucket: bucket, SetCount: -1}, toObjectErr(err, bucket)
 	}
+	if opts.DryRun {
+		return z.inspectBucket(ctx, bucket), nil
+	}
 	opts.Recreate, opts.Remove = true, false
 	return z.s3Peer.HealBucket(ctx, bucket, opts)
 }

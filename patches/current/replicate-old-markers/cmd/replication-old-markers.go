@@ -30,5 +30,11 @@ func replicaMarkerState(marker FileInfo) map[string][]byte {
 		stored[ReservedMetadataPrefixLower+ReplicaStatus] = []byte(state.ReplicaStatus)
 		stored[ReservedMetadataPrefixLower+ReplicaTimestamp] = []byte(state.ReplicaTimeStamp.UTC().Format(time.RFC3339Nano))
 	}
+	// A heal copies what the other drives have stored.
+	for key, value := range marker.Metadata {
+		if key == VersionPurgeStatusKey || strings.HasPrefix(key, ReservedMetadataPrefixLower+"replica") {
+			stored[key] = []byte(value)
+		}
+	}
 	return stored
 }

@@ -3,7 +3,10 @@
 
 package cmd
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // latestIsInlineNull settles the usual case from the first header alone.
 func latestIsInlineNull(meta xlMetaBuf) (found bool) {
@@ -46,4 +49,11 @@ func withoutStaleInlineData(dir string, buf []byte) ([]byte, bool) {
 		return buf, false
 	}
 	return cleaned, true
+}
+
+// storedInline says whether a heal must rebuild a version as inline data. The mark alone does not tell,
+// since other builds let a copy inherit it. Inline data holds only one part.
+func storedInline(version FileInfo, copies []FileInfo) bool {
+	return version.InlineData() && len(version.Parts) <= 1 &&
+		(version.Size == 0 || slices.ContainsFunc(copies, func(fi FileInfo) bool { return len(fi.Data) > 0 }))
 }

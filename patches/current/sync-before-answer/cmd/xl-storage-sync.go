@@ -95,7 +95,7 @@ func (s *xlStorage) removeUnused(volumeDir string, unused []string, failure erro
 	for _, dir := range unused {
 		// An inline version has no directory, and a failed move to the trash is retried.
 		if !osIsNotExist(Access(dir)) {
-			s.deleteFile(volumeDir, dir, true, false)
+			s.removeDataDir(volumeDir, dir, false)
 		}
 	}
 }
