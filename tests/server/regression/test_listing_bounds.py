@@ -13,6 +13,7 @@ import pytest
 
 from tests.server.regression.test_integrity_listings import fill
 from tests.server.regression.test_integrity_pages import expected, walk
+from tests.support.drives import missed
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
 from tests.support.s3 import must
@@ -131,3 +132,21 @@ def test_copy_with_another_parity_on_one_drive_does_not_hide_the_object(nodes: N
             file.write_bytes(content)
     for page in (nodes.list(1, bucket), nodes.get(1, bucket, versions="")):
         assert (page.all("Key"), set(page.all("Size"))) == (sorted(keys), {"1"})
+
+
+@fixed_by("listing-pages", fails_on="2.0.0")
+def test_folder_is_listed_only_while_it_has_a_current_key(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    current = ["b/deep/x", "d/", "e/19", "g/a/below", "top"]
+    deleted = ["a/x", "c/deep/x", "d/x", "g/a", "z/x"]
+    deleted += [f"{folder}/{number:02}" for folder in "ef" for number in range(19)]
+    fill(nodes, bucket, current + deleted)
+    must(nodes.delete_all(1, bucket, [(key, "") for key in deleted]))
+    for api, size in itertools.product(("v1", "list-type"), (1, 2, 1000)):
+        assert walk(nodes, bucket, api, size, delimiter="/") == ["b/", "d/", "e/", "g/", "top"]
+    versions = nodes.request(1, "GET", bucket, {"versions": "", "delimiter": "/"})
+    assert {"a/", "c/", "f/", "z/"} < set(versions.all("Prefix"))
+    # The node that answers has missed the new key.
+    with missed(nodes, f"{bucket}/a/new", 1):
+        must(nodes.put(2, f"{bucket}/a/new", b"x"))
+    assert walk(nodes, bucket, "list-type", 1000, delimiter="/")[0] == "a/"

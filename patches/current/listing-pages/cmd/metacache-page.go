@@ -39,6 +39,7 @@ func (z *erasureServerPools) listPage(ctx context.Context, o *listPathOptions, v
 		if unplaced != nil {
 			return nil, "", unplaced
 		}
+		objects = z.withoutDeletedFolders(ctx, &asked, objects)
 		if !first || asked.walksCommonPrefixes() {
 			// As a marker, it could pass keys or a common prefix that the caller cuts from this page.
 			skipped = ""
