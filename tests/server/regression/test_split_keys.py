@@ -374,3 +374,10 @@ def test_two_nodes_do_not_each_begin_a_decommission(nodes: Nodes) -> None:
 def test_stop_of_a_rebalance_that_never_ran_does_not_panic(nodes: Nodes) -> None:
     nodes.request(1, "POST", f"{ADMIN}/rebalance/stop")
     assert not eventually(lambda: "panic" in nodes.log(1), 1)
+
+
+@fixed_by("metrics-show-causes", **NEW | {"environment": {"MINIO_PROMETHEUS_AUTH_TYPE": "public"}})
+def test_set_without_any_drive_reports_that_none_is_online(nodes: Nodes) -> None:
+    with offline(nodes, 2, len(DRIVES)):
+        page = must(nodes.request(1, "GET", "/minio/metrics/v3/cluster/erasure-set", keys=None))
+        assert b'online_drives_count{pool_id="1",set_id="0"} 0' in page.body
