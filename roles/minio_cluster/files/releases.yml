@@ -28,6 +28,7 @@ catalogue:
         github.com/gobwas/ws: v1.6.1
         github.com/golang-jwt/jwt/v4: v4.5.2
         github.com/klauspost/compress: v1.21.1
+        github.com/klauspost/pgzip: v1.3.1
         github.com/pkg/sftp: v1.13.13
         github.com/prometheus/prometheus: v0.317.0
         github.com/rabbitmq/amqp091-go: v1.17.0
@@ -89,6 +90,25 @@ catalogue:
       - ORACLE1-2027-007
       - ORACLE1-2027-008
       - ORACLE1-2027-009
+      - ORACLE1-2027-010
+      - ORACLE1-2027-011
+      - ORACLE1-2027-012
+      - ORACLE1-2027-013
+      - ORACLE1-2027-014
+      - ORACLE1-2027-015
+      - ORACLE1-2027-016
+      - ORACLE1-2027-017
+      - ORACLE1-2027-018
+      - ORACLE1-2027-019
+      - ORACLE1-2027-020
+      - ORACLE1-2027-021
+      - ORACLE1-2027-022
+      - ORACLE1-2027-023
+      - ORACLE1-2027-024
+      - ORACLE1-2027-025
+      - ORACLE1-2027-026
+      - ORACLE1-2027-027
+      - ORACLE1-2027-028
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
@@ -167,6 +187,25 @@ catalogue:
       - ORACLE1-2027-007
       - ORACLE1-2027-008
       - ORACLE1-2027-009
+      - ORACLE1-2027-010
+      - ORACLE1-2027-011
+      - ORACLE1-2027-012
+      - ORACLE1-2027-013
+      - ORACLE1-2027-014
+      - ORACLE1-2027-015
+      - ORACLE1-2027-016
+      - ORACLE1-2027-017
+      - ORACLE1-2027-018
+      - ORACLE1-2027-019
+      - ORACLE1-2027-020
+      - ORACLE1-2027-021
+      - ORACLE1-2027-022
+      - ORACLE1-2027-023
+      - ORACLE1-2027-024
+      - ORACLE1-2027-025
+      - ORACLE1-2027-026
+      - ORACLE1-2027-027
+      - ORACLE1-2027-028
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
 
@@ -190,17 +229,12 @@ catalogue:
           - https://github.com/pgsty/silo/releases/download/RELEASE.2026-09-16T00-00-00Z/silo_20260916000000.0.0_linux_arm64.tar.gz
         sha256: 6e697d3e1d70f2343fe829cd6820a0b840d4619f1dde546424de80e529636ed2
         member: silo
-    advisories:
-      - SN-2026-015
-      - SN-2026-016
-      - SN-2026-017
-      - SN-2026-020
-      - SN-2026-021
-      - SN-2026-022
-      - SN-2026-023
-      - SN-2026-024
-      - SN-2026-025
-    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    advisories: [SN-2026-015, SN-2026-016, SN-2026-017, SN-2026-020, SN-2026-021, SN-2026-022, SN-2026-023, SN-2026-024, SN-2026-025,
+                 ORACLE1-2027-001, ORACLE1-2027-002, ORACLE1-2027-003, ORACLE1-2027-004, ORACLE1-2027-005, ORACLE1-2027-006, ORACLE1-2027-007,
+                 ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
+                 ORACLE1-2027-016, ORACLE1-2027-017, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022,
+                 ORACLE1-2027-023, ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
+    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-205]
 
   - component: server
     distribution: silo
@@ -220,8 +254,11 @@ catalogue:
           - https://github.com/pgsty/silo/releases/download/RELEASE.2026-11-12T00-00-00Z/silo_20261112000000.0.0_linux_arm64.tar.gz
         sha256: ae4b1aec3481751fb50980b8074773bcc64e2ce388eb150fa10336ad808a62f3
         member: silo
-    advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    advisories: [ORACLE1-2027-001, ORACLE1-2027-002, ORACLE1-2027-003, ORACLE1-2027-004, ORACLE1-2027-005, ORACLE1-2027-006, ORACLE1-2027-007,
+                 ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
+                 ORACLE1-2027-016, ORACLE1-2027-017, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022,
+                 ORACLE1-2027-023, ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205]
 
   - component: server
     distribution: silo
@@ -241,8 +278,11 @@ catalogue:
           - https://github.com/pgsty/silo/releases/download/RELEASE.2026-12-07T07-00-00Z/silo_20261207070000.0.0_linux_arm64.tar.gz
         sha256: 106732f4e7b746cbb44ed7f28218e36b7dc25b3c80cf1062a9a66b557163b9da
         member: silo
-    advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    advisories: [ORACLE1-2027-001, ORACLE1-2027-002, ORACLE1-2027-003, ORACLE1-2027-004, ORACLE1-2027-005, ORACLE1-2027-006, ORACLE1-2027-007,
+                 ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
+                 ORACLE1-2027-016, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022, ORACLE1-2027-023,
+                 ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205]
 
   - component: server
     distribution: silo
@@ -263,7 +303,8 @@ catalogue:
         sha256: 6625d50fe1468ecbf73a7fa3a9d0450962ae4f354eb99e31aeacc90b9e6446fb
         member: silo
     advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-191, DATA-196, DATA-197, DATA-198, DATA-199,
+                   DATA-201, DATA-204, DATA-205, DATA-209, DATA-210, DATA-212]
 
   - component: server
     distribution: silo
@@ -284,7 +325,8 @@ catalogue:
         sha256: e2f8550f963c46a87441800627b5eb79788a5813b7122e29ed96b3c8a3a82fd4
         member: silo
     advisories: []
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-191, DATA-196, DATA-197, DATA-198, DATA-199,
+                   DATA-201, DATA-204, DATA-205, DATA-206, DATA-209, DATA-210, DATA-212]
 
   - component: client
     distribution: minio
@@ -377,7 +419,8 @@ catalogue:
     advisories: []
 
 # Details of the security advisories that the releases above refer to. IDs that begin with SN come from the MinIO fork Silo, for vulnerabilities without a CVE.
-# This collection assigns the IDs that begin with ORACLE1. Silo was not checked for those, nor for the console's JavaScript libraries.
+# This collection assigns the IDs that begin with ORACLE1. A release of Silo has one if it lacks a commit that fixes it (docs/reference/fork.md).
+# Silo was not checked for those without `fixed_in`.
 # fixed_in: the first release known to have the fix. covered_by: this collection's mitigations, such as the nginx rules in roles/minio_lb/files/rules.yml.
 # no_patch: the default build has it, too, so the report does not ask for action.
 advisories:
@@ -655,55 +698,169 @@ advisories:
     aliases: []
     severity: critical
     title: One S3 Select query ends a node, also on a public bucket
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-002
     aliases: []
     severity: high
     title: One request without credentials fills a node's memory
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-003
     aliases: []
     severity: critical
     title: A copy, batch job or listing's token reaches the server's own files
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-004
     aliases: []
     severity: high
     title: Another spelling of a name keeps an old secret, or replaces an account
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-005
     aliases: []
     severity: high
     title: A policy's condition sees another value than the request uses
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-006
     aliases: []
     severity: high
     title: Forms, copies, archives and batch jobs pass a policy
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-007
     aliases: []
     severity: high
     title: Unsigned headers let a presigned URL for one key delete a folder
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-008
     aliases: []
     severity: high
     title: Traces, audit entries and server information contain secrets
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: ORACLE1-2027-009
     aliases: []
     severity: critical
     title: An Allow of the action "*" on one bucket grants everything
     fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-010
+    aliases: []
+    severity: critical
+    title: A Prometheus token, or a session with root's name, opens all drives
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-011
+    aliases: []
+    severity: critical
+    title: Over HTTP/2, an account can write as any other, also as root
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-012
+    aliases: []
+    severity: high
+    title: Slow requests without credentials take all of a node's slots
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-013
+    aliases: []
+    severity: high
+    title: A removed site keeps its access, and a site can make keys of root
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-014
+    aliases: []
+    severity: high
+    title: Admin rights for one bucket hold for all, and exports have secrets
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-015
+    aliases: []
+    severity: high
+    title: A speed test deletes locked objects, and one needs no signature
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-016
+    aliases: []
+    severity: high
+    title: A replication account can remove a COMPLIANCE or GOVERNANCE lock
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-017
+    aliases: []
+    severity: high
+    title: A Deny on a pattern such as *-prod misses the bucket itself
+    fixed_in: [silo RELEASE.2026-12-07T07-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-018
+    aliases: []
+    severity: high
+    title: A version 2 link opens another bucket under a crafted Host
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-019
+    aliases: []
+    severity: medium
+    title: Logins skip checks of OIDC tokens, LDAP names and certificates
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-020
+    aliases: []
+    severity: medium
+    title: Sessions, streams and batch jobs outlive their account's access
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-021
+    aliases: []
+    severity: medium
+    title: Restricted keys and administrators can exceed their rights
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-022
+    aliases: []
+    severity: medium
+    title: An anonymous link serves any public object as a web page
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-023
+    aliases: []
+    severity: medium
+    title: Copies and replication pass the rules for an object's tags
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-024
+    aliases: []
+    severity: medium
+    title: Small archives, messages or rules can exhaust a node
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-025
+    aliases: []
+    severity: medium
+    title: Parts that a completion omits fill the drives beyond the quota
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-026
+    aliases: []
+    severity: medium
+    title: "Between nodes: further fields leave the drive, or exhaust memory"
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-027
+    aliases: []
+    severity: medium
+    title: A resync, a pull or a listener for events can end a node
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-028
+    aliases: []
+    severity: medium
+    title: A default encryption without an algorithm stores plain text
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: CVE-2025-68470
     no_patch: true
@@ -716,7 +873,7 @@ advisories:
 # Bugs that make MinIO lose acknowledged data or return wrong data. This collection assigns their
 # IDs (DATA-n). A bug counts as fixed only if the release lists it in `fixed_faults`, or a patch
 # lists it in its `closes` header. Partial fixes do not count. The entries for the MinIO fork Silo
-# follow its release notes and were not tested.
+# follow its release notes and commits, and were not tested.
 # A bug that one of our released patches introduced is in `causes` of that patch or of its entry in
 # `former_builds`, and in `fixed_faults` of every release.
 # `covered_by`: mitigations that make a bug rarer or shorter, but do not remove it.
@@ -1319,7 +1476,7 @@ integrity_faults:
   - id: DATA-191
     severity: high
     title: A retention until the year 10000 in UTC removes the lock
-    fixed_in: []
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
   - id: DATA-192
     severity: medium
@@ -1335,6 +1492,96 @@ integrity_faults:
     severity: medium
     title: Copies, archives and batch jobs drop an object's Expires, tags or lock
     fixed_in: []
+    covered_by: []
+  - id: DATA-195
+    severity: critical
+    title: An upload that ends early replaces the object with a fragment
+    fixed_in: []
+    covered_by: []
+  - id: DATA-196
+    severity: high
+    title: A copy of an object with a KMS context cannot be read
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-197
+    severity: high
+    title: An abandoned commit or undo overwrites a later write
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-198
+    severity: high
+    title: A read or heal combines the shards of two writes
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-199
+    severity: medium
+    title: A heal's dry run removes data
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-200
+    severity: high
+    title: A batch push cuts compressed objects off, and reports success
+    fixed_in: []
+    covered_by: []
+  - id: DATA-201
+    severity: high
+    title: A finished batch expiry runs again, and deletes newer objects
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-202
+    severity: high
+    title: Expiry deletes a live key while a version's delete awaits replication
+    fixed_in: []
+    covered_by: []
+  - id: DATA-203
+    severity: medium
+    title: Batch expiry deletes objects of exactly the size of its limit
+    fixed_in: [silo RELEASE.2027-01-01T00-00-00Z]
+    covered_by: []
+  - id: DATA-204
+    severity: medium
+    title: With a pool offline, holds go to old versions and deletes are undone
+    fixed_in: [silo RELEASE.2026-10-25T00-00-00Z]
+    covered_by: []
+  - id: DATA-205
+    severity: medium
+    title: An import or a linked site brings back older bucket settings
+    fixed_in: [silo RELEASE.2026-09-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-206
+    severity: medium
+    title: A DELETE of an unknown sub-resource deletes an empty bucket
+    fixed_in: [silo RELEASE.2026-12-26T00-00-00Z]
+    covered_by: []
+  - id: DATA-207
+    severity: medium
+    title: A replication rule with several tags sends objects that have one
+    fixed_in: [silo RELEASE.2027-01-01T00-00-00Z]
+    covered_by: []
+  - id: DATA-208
+    severity: medium
+    title: Tags of folders, and some deletes, never reach the replica
+    fixed_in: []
+    covered_by: []
+  - id: DATA-209
+    severity: medium
+    title: A resync miscounts, and does not resume after a restart
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-210
+    severity: medium
+    title: A bulk delete announces the removal of absent keys
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-211
+    severity: medium
+    title: Audit entries are dropped if the client leaves or Kafka was down
+    fixed_in: [silo RELEASE.2027-01-01T00-00-00Z]
+    covered_by: []
+  - id: DATA-212
+    severity: medium
+    title: Removing a version's data removes keys inside its directory
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
     covered_by: []
 
 # The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is

@@ -8,11 +8,13 @@ from __future__ import annotations
 import base64
 import bz2
 import contextlib
+import gzip
 import hashlib
 import io
 import os
 import tarfile
 import zipfile
+import zlib
 from dataclasses import replace
 
 import pytest
@@ -139,3 +141,13 @@ def test_entry_of_a_fan_out_that_asks_for_retention_is_refused(nodes: Nodes) -> 
     write = overwrite(nodes, nodes.bucket(locked=True))
     entry = {"key": "key", "retention": "COMPLIANCE", "retainUntil": "2090-01-01T00:00:00Z"}
     assert ways.send_form(write, ways.signed_form(write, None, {}), entry) == 501
+
+
+@fixed_by("one-check-for-every-way", **ONE)
+def test_gzip_archive_may_have_a_name_and_a_header_checksum(nodes: Nodes) -> None:
+    """The fix is in the library pgzip."""
+    bucket, plain = nodes.bucket(), gzip.compress(packed("key", b"member"))
+    header = plain[:3] + b"\x0a" + plain[4:10] + b"all.tar\0"
+    archive = header + zlib.crc32(header).to_bytes(4, "little")[:2] + plain[10:]
+    assert nodes.put(1, f"{bucket}/all.tgz", archive, **UNPACK).status == 200
+    assert nodes.get(1, f"{bucket}/key").body == b"member"
