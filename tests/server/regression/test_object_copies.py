@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import os
 import shutil
 from collections.abc import Iterator
@@ -159,3 +160,43 @@ def test_copy_onto_its_key_does_not_renew_what_half_of_the_drives_have_replaced(
             os.rename(f"{folder}-saved", folder)
         copied = copy(nodes, key, REPLACE)
         assert copied.status == 503 or nodes.get(1, key).body == b"new"
+
+
+def make_legacy(nodes: Nodes, key: str) -> None:
+    """Describe an SSE-C object of one part in JSON, as releases before 2020 did."""
+    folder = nodes.file(1, key)
+    (part,) = folder.glob("*/part.1")
+    part.parent.rename(folder / "legacy")
+    stored, meta = (folder / "xl.meta").read_bytes(), {}
+    prefix = "X-Minio-Internal-Server-Side-Encryption-"
+    for name in (f"{prefix}Iv", f"{prefix}Seal-Algorithm", f"{prefix}Sealed-Key", "etag"):
+        value = stored.partition(name.encode())[2]  # A type, a length and the text.
+        meta[name] = value[2 : 2 + value[1]].decode()
+    size = (folder / "legacy/part.1").stat().st_size - 32  # Less the hash of its one block.
+    checksum = [{"name": "part.1", "algorithm": "highwayhash256S"}]
+    erasure = {"data": 1, "parity": 0, "blockSize": 2**20, "index": 1, "distribution": [1]}
+    described = {
+        "version": "1.0.1",
+        "format": "xl",
+        "stat": {"size": size, "modTime": "2019-01-01T00:00:00Z"},
+        "erasure": erasure
+        | {"algorithm": "klauspost/reedsolomon/vandermonde", "checksum": checksum},
+        "meta": meta,
+        "parts": [{"number": 1, "size": size}],
+        "dataDir": "legacy",
+    }
+    (folder / "xl.meta").write_text(json.dumps(described))
+
+
+@fixed_by("copy-owns-its-data", fails_on="2.0.0", **ONE)
+def test_legacy_object_is_readable_after_a_copy_onto_its_version_changes_its_key(
+    nodes: Nodes,
+) -> None:
+    body = os.urandom(300_000)
+    with with_tls(nodes) as server:
+        must(server.request(1, "PUT", key := f"{server.bucket()}/key", None, OLD_KEY, body))
+        make_legacy(server, key)
+        must(server.request(1, "GET", key, None, OLD_KEY))
+        rotation = {"x-amz-copy-source": f"{key}?versionId=null", **SOURCE_KEY, **NEW_KEY}
+        must(server.request(1, "PUT", key, {"versionId": "null"}, rotation))
+        assert server.request(1, "GET", key, None, NEW_KEY).body == body

@@ -9,10 +9,11 @@ from typing import Any
 
 import pytest
 
+from tests.server.regression.test_integrity_lifecycle import entries, set_rule
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.s3 import VERSIONING, Response, must
-from tests.support.waiting import until
+from tests.support.waiting import eventually, until
 from tests.support.webhook import NOTIFICATION_TARGET, Receiver
 
 pytestmark = pytest.mark.nightly
@@ -105,3 +106,11 @@ def test_bulk_delete_announces_no_removal_of_an_absent_key(nodes: Nodes) -> None
         }
         assert len(answer.all("DeleteMarkerVersionId")) == versioned
         assert answer.all("Deleted") and all("<Key>" in one for one in answer.all("Deleted"))
+
+
+@fixed_by("silent-drive-no-guess", fails_on="2.0.0", **ONE)
+def test_expiry_hides_the_key_although_it_has_an_older_null_marker(nodes: Nodes) -> None:
+    bucket, version = below_a_version(nodes)
+    set_versioning(nodes, bucket, b"Suspended")
+    set_rule(nodes, bucket, "<Expiration><Date>2020-01-01T00:00:00Z</Date></Expiration>")
+    assert eventually(lambda: entries(nodes, bucket, "VersionId") == ["null", version], 20)

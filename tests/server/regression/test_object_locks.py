@@ -165,3 +165,42 @@ def test_lock_with_a_default_retention_versions_every_key(nodes: Nodes) -> None:
     must(nodes.request(1, "PUT", f"{ADMIN}/import-bucket-metadata", body=archive.getvalue()))
     must(nodes.get(1, bucket, **{"object-lock": ""}))
     assert nodes.put(1, f"{bucket}/tmp/key", b"x").version
+
+
+@fixed_by(
+    "replica-keeps-metadata",
+    fails_on="2.0.0",
+    environment={"MINIO_KMS_SECRET_KEY": f"key:{'A' * 43}="},
+    **ONE,
+)
+def test_version_that_arrives_again_weakens_no_newer_lock(nodes: Nodes) -> None:
+    bucket, hold = nodes.bucket(locked=True), "x-amz-object-lock-legal-hold"
+
+    def send(way: str, version: str, year: int, lock: dict[str, str]) -> tuple[str, str]:
+        key, query = f"{bucket}/{way}", {"versionId": version}
+        written = REPLICA | {"x-minio-source-mtime": "2020-01-01T00:00:00Z"}
+        headers = written | lock
+        for kind in ("retention", "legalhold"):
+            headers[f"x-minio-source-replication-{kind}-timestamp"] = f"{year}-01-01T00:00:00Z"
+        if way == "kms":
+            headers["x-amz-server-side-encryption"] = "aws:kms"
+        if way == "parts":
+            begun = must(nodes.request(1, "POST", key, query | {"uploads": ""}, headers))
+            part = must(nodes.upload_part(1, key, begun.one("UploadId"), 1, b"x"))
+            listed = f"<Part><PartNumber>1</PartNumber><ETag>{part.etag}</ETag></Part>"
+            body = f"<CompleteMultipartUpload>{listed}</CompleteMultipartUpload>".encode()
+            nodes.request(1, "POST", key, {"uploadId": begun.one("UploadId")}, written, body)
+        else:
+            nodes.request(1, "PUT", key, query, headers, b"x")
+        found = must(nodes.get(1, key)).headers
+        return found[hold], found[UNTIL][:4]
+
+    strong, weak = GOVERNED | {hold: "ON"}, GOVERNED | {hold: "OFF", UNTIL: "2085-01-01T00:00:00Z"}
+    changes = (2022, strong), (2021, weak), (2023, weak), (2025, strong), (2024, weak)
+    version = "7b0c5f0e-5f3a-4d0b-9a53-2f1c6d1e8a44"
+    found = {
+        way: [send(way, version, *change) for change in changes]
+        for way in ("plain", "kms", "parts")
+    }
+    kept, lifted = ("ON", "2090"), ("OFF", "2085")
+    assert found == {way: [kept, kept, lifted, kept, kept] for way in found}

@@ -17,9 +17,11 @@ func updatesReplica(srcOpts, dstOpts ObjectOptions) bool {
 // selfCopyReusesData says whether a copy onto the source's own key can write metadata only.
 func selfCopyReusesData(src ObjectInfo, srcOpts, dstOpts ObjectOptions, compress bool) bool {
 	switch {
+	case src.Legacy:
+		return false
 	case updatesReplica(srcOpts, dstOpts):
 		return true
-	case src.Legacy || src.IsCompressed() != compress:
+	case src.IsCompressed() != compress:
 		return false
 	case dstOpts.Versioned:
 		// Versions can share a data directory. Other builds delete a shared tier object too early.

@@ -176,9 +176,9 @@ func checkReplacement(ctx context.Context, bucket, object, versionID string, met
 // updateResentReplica takes the tags, retention and legal hold of a version that arrives again.
 // A source sends the data with each such change if the ETags differ, as those of encrypted objects can.
 func updateResentReplica(ctx context.Context, store ObjectLayer, version ObjectInfo, meta map[string]string, opts ObjectOptions) error {
-	// A multipart or SSE-KMS upload brings no times. Its values count as the latest.
+	// A multipart upload has the times of its lock in meta. A value without a time counts as the latest.
 	at := func(sent time.Time, name string) time.Time {
-		return cmp.Or(sent, stampOf(version.UserDefined, name), version.ModTime)
+		return cmp.Or(sent, stampOf(meta, name), stampOf(version.UserDefined, name), version.ModTime)
 	}
 	update := replicaUpdate{
 		tags: meta[xhttp.AmzObjectTagging], tagsAt: at(opts.ReplicationSourceTaggingTimestamp, TaggingTimestamp),

@@ -42,6 +42,20 @@ func advanceStamp(meta map[string]string, name string, written time.Time) {
 	setStamp(meta, name, next)
 }
 
+// keepLockStamps gives a new replica the source's times of its retention and legal hold. They order
+// later changes, and a multipart upload has them only at its start.
+func keepLockStamps(meta map[string]string, opts ObjectOptions) {
+	if !isReplicaWrite(meta) {
+		return
+	}
+	if at := opts.ReplicationSourceRetentionTimestamp; !at.IsZero() {
+		setStamp(meta, ObjectLockRetentionTimestamp, at)
+	}
+	if at := opts.ReplicationSourceLegalholdTimestamp; !at.IsZero() {
+		setStamp(meta, ObjectLockLegalHoldTimestamp, at)
+	}
+}
+
 // overtaken says whether the result of this task no longer describes the stored version.
 func (ri ReplicateObjectInfo) overtaken(stored *ObjectInfo) bool {
 	return !stampOf(stored.UserDefined, ReplicationTimestamp).Equal(ri.ReplicationTimestamp) ||

@@ -122,7 +122,8 @@ func (er erasureObjects) copyForDelete(ctx context.Context, bucket, object strin
 // commitDelete is deleteObjectVersion with the same result on every drive, for a client's or a replicated request.
 func (er erasureObjects) commitDelete(ctx context.Context, bucket, object string, fi FileInfo, opts ObjectOptions) error {
 	replicated := opts.ReplicationRequest && opts.VersionID != "" && !opts.DeleteMarker && !fi.MarkDeleted
-	if (opts.AnyCopy || replicated) && fi.VersionPurgeStatus().Empty() {
+	nullMarker := opts.VersionSuspended && opts.VersionID == "" && fi.Deleted && !opts.DeleteMarker // Also that of an expiry.
+	if (opts.AnyCopy || replicated || nullMarker) && fi.VersionPurgeStatus().Empty() {
 		// Otherwise a drive adds a delete marker that it is to remove and lacks, and keeps the time of an old one.
 		fi.Deleted, fi.MarkDeleted = fi.Deleted && opts.VersionID == "", false
 	}
