@@ -381,3 +381,40 @@ def test_set_without_any_drive_reports_that_none_is_online(nodes: Nodes) -> None
     with offline(nodes, 2, len(DRIVES)):
         page = must(nodes.request(1, "GET", "/minio/metrics/v3/cluster/erasure-set", keys=None))
         assert b'online_drives_count{pool_id="1",set_id="0"} 0' in page.body
+
+
+@fixed_by("locks-guard-removals", **NEW)
+def test_hold_of_a_resent_replica_counts_although_its_data_goes_to_another_pool(
+    nodes: Nodes,
+) -> None:
+    """A source sends an encrypted version again with each change of its lock."""
+    bucket = nodes.bucket(locked=True)
+    replica = {
+        "x-amz-replication-status": "REPLICA",
+        "x-minio-source-replication-request": "true",
+        "x-minio-source-mtime": "2020-01-01T00:00:00Z",
+    }
+    held, versions = replica | {"x-amz-object-lock-legal-hold": "ON"}, {}
+    for way, pool in ("put", 1), ("put", 2), ("parts", 1):
+        key = f"{bucket}/{way}{pool}"
+        query = versions[key] = {"versionId": split(nodes, key, pool, **replica)[0]}
+        if way == "put":
+            must(nodes.request(1, "PUT", key, query, held, b"old"))
+            continue
+        upload = must(nodes.request(1, "POST", key, query | {"uploads": ""}, held)).one("UploadId")
+        etag = must(nodes.upload_part(1, key, upload, 1, b"old")).etag
+        part = f"<Part><PartNumber>1</PartNumber><ETag>{etag}</ETag></Part>"
+        body = f"<CompleteMultipartUpload>{part}</CompleteMultipartUpload>".encode()
+        must(nodes.request(1, "POST", key, {"uploadId": upload}, replica, body))
+
+    def unprotected() -> list[str]:
+        read = {key: must(nodes.get(1, key, **query)) for key, query in versions.items()}
+        return [
+            key
+            for key, got in read.items()
+            if (got.body, got.headers.get("x-amz-object-lock-legal-hold")) != (b"old", "ON")
+        ]
+
+    assert not unprotected()
+    decommission(nodes)
+    assert not unprotected()

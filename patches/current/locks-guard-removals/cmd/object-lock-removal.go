@@ -162,7 +162,13 @@ func checkReplacement(ctx context.Context, bucket, object, versionID string, met
 	case err != nil:
 		return err
 	}
-	if err = checkRemoval(version, nil); err == nil || !sameMillisecond(version.ModTime, opts.MTime) {
+	err = checkRemoval(version, nil)
+	resent := sameMillisecond(version.ModTime, opts.MTime)
+	if z, pooled := store.(*erasureServerPools); err == nil && resent && pooled && !z.SinglePool() && isReplicaWrite(meta) {
+		// The data may go to another pool. Reads and moves can then prefer the stored copy, so it needs the new lock, too.
+		return updateResentReplica(ctx, store, version, meta, opts)
+	}
+	if err == nil || !resent {
 		return err
 	}
 	if isReplicaWrite(meta) {
