@@ -231,6 +231,18 @@ def test_sub_resource_with_a_value_deletes_nothing(nodes: Nodes) -> None:
     assert nodes.delete(1, empty, **{"x-id": "DeleteBucket"}).status == 204
 
 
+@fixed_by("reject-unsupported", **ONE)
+def test_second_sub_resource_changes_no_setting(nodes: Nodes) -> None:
+    must(nodes.set(1, bucket := nodes.bucket(), "tagging", TAGS % b"kept"))
+    for name in ("inventory", "metrics", "publicAccessBlock"):
+        for method, body in (("PUT", TAGS % b"changed"), ("DELETE", b"")):
+            both = {"tagging": "", name: ""}
+            assert nodes.request(1, method, bucket, both, body=body).status == 501, (method, name)
+        assert nodes.get(1, bucket, **{name: "\n"}).status == 501, name
+    assert nodes.get(1, bucket, tagging="").one("Value") == "kept"
+    assert nodes.delete(1, bucket, tagging="", **{"x-id": "DeleteBucketTagging"}).status == 204
+
+
 @fixed_by("s3-details", **ONE)
 def test_tagging_tells_a_stranger_nothing_about_a_bucket(nodes: Nodes) -> None:
     def tag(bucket: str, keys: tuple[str, str] | None) -> int:

@@ -306,3 +306,12 @@ def test_trace_names_the_s3_operation(nodes: Nodes) -> None:
     with tracing(nodes, "-a"):
         must(nodes.put(1, "/probe/traced", b"x"))
     assert "s3.PutObject " in (nodes.directory / "trace").read_text()
+
+
+ODD_NAMES = dict.fromkeys(("MINIO_CERT_PASSWD", "MINIO_IAM_OPA_AUTHTOKEN"), "not-for-reports")
+
+
+@fixed_by("redact-secrets", fails_on="2.0.0", count=1, standalone=["drive"], environment=ODD_NAMES)
+def test_server_information_lacks_the_password_of_the_tls_key(nodes: Nodes) -> None:
+    report = must(nodes.request(1, "GET", f"{ADMIN}/info")).body
+    assert b"MINIO_CERT_PASSWD" in report and b"not-for-reports" not in report

@@ -10,6 +10,7 @@ import contextlib
 import datetime
 import io
 import json
+import shutil
 import zipfile
 from collections.abc import Iterator
 from xml.etree import ElementTree
@@ -111,6 +112,44 @@ def test_end_of_a_link_ends_its_account(nodes: Nodes, names: tuple[str, ...]) ->
         link_sites(nodes, site)
         add_user(site, "user")
         assert wrong([nodes, site], {"token": token(site, "user")}, {}) == []
+
+
+@fixed_by("removed-site-loses-access", **ONE)
+@pytest.mark.parametrize("other", ["unlinked", "half-linked"])
+def test_new_link_does_not_reuse_a_leftover_secret(nodes: Nodes, other: str) -> None:
+    """An older build leaves the account when a link ends, and any build when linking fails halfway."""
+    empty(nodes)
+    with linked(nodes) as site:
+        must(nodes.put(1, "/probe", b""))
+        old = link_keys(site)
+        must(nodes.delete(1, "/probe"))
+        for side in (nodes, site) if other == "unlinked" else (nodes,):
+            side.stop(1)
+            for drive in (1, 2):
+                shutil.rmtree(
+                    side.drive(1, drive) / ".minio.sys/config/site-replication/state.json"
+                )
+            side.start(1, wait=False)
+            until("the leftover", lambda s=side: s.request(1, "GET", "/", keys=old).status == 200)
+        nodes.mc(1, "admin", "replicate", "add", "s3", "new", new=site.url(1))
+        for source, target, bucket in ((nodes, site, "/probe"), (site, nodes, "/back")):
+            assert source.request(1, "GET", "/", keys=old).status == 403
+            must(source.put(1, bucket, b""))
+            assert target.request(1, "HEAD", bucket).status == 200
+        add_user(site, "user")
+        tokens = {str(side): token(side, "user") for side in (nodes, site)}
+        assert eventually(lambda: not wrong([nodes, site], tokens, {}), 30)
+
+
+@fixed_by("removed-site-loses-access", **ONE)
+def test_removal_of_no_site_renews_the_secret(nodes: Nodes) -> None:
+    with linked(nodes) as site:
+        old = link_keys(site)
+        must(sites(nodes, "PUT", "remove", {}))
+        assert accepts(nodes, old) | accepts(site, old) == {False}
+        for source, target, key in ((nodes, site, "there"), (site, nodes, "back")):
+            must(source.put(1, f"/probe/{key}", b"x"))
+            assert eventually(lambda t=target, k=key: k in t.list(1, "/probe").all("Key"), 60)
 
 
 @fixed_by("removed-site-loses-access", **ONE)

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 
 	xhttp "github.com/minio/minio/internal/http"
@@ -28,8 +29,9 @@ var foreignSubresources = map[string][]string{
 	"DeleteObject":     subresources,
 	"PutBucket":        subresources,
 	"DeleteBucket":     subresources,
-	"ListObjectsV1":    {"abac", "default-storage-class", "metadataConfiguration", "metadataTable", "minio-inventory", "session"},
 	"GetObject":        {"annotation", "part"},
+	"ListObjectsV1": strings.Fields(`abac analytics default-storage-class intelligent-tiering inventory metadataConfiguration
+		metadataTable metrics minio-inventory ownershipControls publicAccessBlock session`),
 }
 
 // unsupportedHeaders ask for a protection or a condition.
@@ -68,6 +70,13 @@ func unsupportedFeature(handlerName string, r *http.Request) string {
 		}
 		if r.Method == http.MethodPut && query.Get(xhttp.UploadID) != "" {
 			return "uploadId without partNumber"
+		}
+	}
+	if strings.HasPrefix(handlerName, "PutBucket") || strings.HasPrefix(handlerName, "DeleteBucket") {
+		// The router has picked one operation, and perhaps not the one that was meant.
+		query := r.URL.Query()
+		if named := slices.DeleteFunc(slices.Clone(subresources), func(name string) bool { return !query.Has(name) }); len(named) > 1 {
+			return r.Method + " with ?" + strings.Join(named, "&")
 		}
 	}
 	for _, name := range unsupportedHeaders {

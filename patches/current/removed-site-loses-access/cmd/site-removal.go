@@ -122,7 +122,7 @@ func renewLinkSecret(ctx context.Context, api ObjectLayer, sites []madmin.PeerIn
 	return nil
 }
 
-// removeSites removes nothing unless all sites that stay answer.
+// removeSites removes nothing unless all sites that stay answer. A request that names no site only renews the secret.
 func (c *SiteReplicationSys) removeSites(ctx context.Context, api ObjectLayer, request madmin.SRRemoveReq) (status madmin.ReplicateRemoveStatus, err error) {
 	ctx = context.WithoutCancel(ctx)
 	info, _ := c.GetClusterInfo(ctx)
@@ -175,10 +175,15 @@ func (c *SiteReplicationSys) admitJoin(ctx context.Context, caller auth.Credenti
 	if _, named := request.Peers[globalDeploymentID()]; !named || !auth.IsSecretKeyValid(request.SvcAcctSecretKey) {
 		return errSRInvalidRequest(errInvalidArgument)
 	}
-	if account, found := globalIAMSys.store.GetUser(siteReplicatorSvcAcc); found && !c.isEnabled() && account.Credentials.SecretKey != request.SvcAcctSecretKey {
-		return c.dropUnusedLinkAccount(ctx)
+	account, found := globalIAMSys.store.GetUser(siteReplicatorSvcAcc)
+	if !found || account.Credentials.SecretKey == request.SvcAcctSecretKey {
+		return nil
 	}
-	return nil
+	if c.isEnabled() && account.Credentials.ParentUser == caller.AccessKey {
+		// An attempt has linked this site and failed at another one. Each attempt has its own secret.
+		return setLinkSecret(context.WithoutCancel(ctx), newObjectLayerFn(), request.SvcAcctSecretKey)
+	}
+	return c.dropUnusedLinkAccount(ctx)
 }
 
 // SRPeerSecret - PUT /minio/admin/v3/site-replication/peer/secret

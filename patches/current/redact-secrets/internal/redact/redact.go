@@ -28,7 +28,7 @@ var (
 	separators    = strings.NewReplacer("-", "", "_", "")
 
 	// The name of a target may follow that of the setting.
-	secretVariable = regexp.MustCompile(`(?i)PASSWORD|KEY$|_(ROOT_USER|TOKEN|SECRET|LICENSE|DSN_STRING|CONNECTION_STRING|API_KEY|ACCESS_KEY)(_|$)`)
+	secretVariable = regexp.MustCompile(`(?i)PASSWORD|PASSWD|KEY$|_(ROOT_USER|TOKEN|AUTHTOKEN|SECRET|LICENSE|DSN_STRING|CONNECTION_STRING|API_KEY|ACCESS_KEY)(_|$)`)
 
 	// A password can have a slash or an at sign if the URL is malformed. Errors quote such URLs.
 	userinfo = regexp.MustCompile(`://(?:[^\s/"@:\[]*:[^\s"]*|[^\s/"]+)@`)
