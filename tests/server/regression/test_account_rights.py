@@ -235,3 +235,82 @@ def test_request_that_began_before_a_new_secret_makes_no_credentials(nodes: Node
     own = {"secretKey": SECRET, "status": "enabled"}
     keys = "app", change["secretKey"]
     assert admin(nodes, "PUT", "add-user", own, sealed=True, keys=keys, accessKey="app").status == 200  # fmt: skip
+
+
+@fixed_by("settings-lock", **ONE)
+def test_import_that_began_before_a_new_secret_makes_no_credentials(nodes: Nodes) -> None:
+    keys = user(nodes, "importer", may("admin:ImportIAM"), EVERYTHING)
+    entries = {"importer": {"secretKey": SECRET, "status": "enabled"}}
+    with zipfile.ZipFile(backup := io.BytesIO(), "w") as archive:
+        archive.writestr("iam-assets/users.json", json.dumps(entries))
+    header, path = {"Expect": "100-continue"}, f"{ADMIN}/import-iam-v2"
+    connection = nodes.send(1, "PUT", path, {}, header, backup.getvalue(), keys=keys, only=0)
+    until("the server's question", lambda: b" 100 " in connection.recv(100))
+    change = {"secretKey": "the-next-secret", "status": "enabled"}
+    must(admin(nodes, "PUT", "add-user", change, sealed=True, accessKey="importer"))
+    connection.sendall(backup.getvalue())
+    assert (receive(connection).status, works(nodes, "importer")) == (403, False)
+    # An import may still change its caller's secret, and go on.
+    entries["second"] = entries["importer"]
+    result = imported(nodes, "users", entries, ("importer", change["secretKey"]))
+    assert set(result["added"]["users"]) == set(entries)
+
+
+@fixed_by("SN-2026-017", **ONE)
+def test_key_that_was_made_anew_for_root_is_removed_only_by_root(nodes: Nodes) -> None:
+    keys = user(nodes, "app", may("admin:ImportIAM"), EVERYTHING)
+    for name in ("imported", "removed"):
+        # The server misses that the key now belongs to root.
+        file = nodes.drive(1) / f".minio.sys/config/iam/service-accounts/{name}/identity.json/xl.meta"  # fmt: skip
+        must(add_key(nodes, name, ROOT_USER[0]))
+        of_root = file.read_bytes()
+        must(admin(nodes, "DELETE", "delete-service-account", accessKey=name), 204)
+        must(add_key(nodes, name, "app"))
+        file.write_bytes(of_root)
+        if name == "removed":
+            admin(nodes, "DELETE", "delete-service-account", keys=keys, accessKey=name)
+        else:
+            with zipfile.ZipFile(backup := io.BytesIO(), "w") as archive:
+                entry = {"parent": "app", "accessKey": name, "secretKey": SECRET}
+                archive.writestr("iam-assets/svcaccts.json", json.dumps({name: entry}))
+            admin(nodes, "PUT", "import-iam-v2", backup.getvalue(), keys=keys)
+        assert file.exists() and file.read_bytes() == of_root, name
+        assert admin(nodes, "DELETE", "delete-service-account", accessKey=name).status == 204
+
+
+@fixed_by("settings-lock", **ONE)
+def test_key_is_not_called_unknown_while_its_drives_are_away(nodes: Nodes) -> None:
+    layout = {"count": 1, "standalone": ["drive"], "drives": 4, "executable": nodes.executable}
+    environment = {"MINIO_ERASURE_SET_DRIVE_COUNT": "2"}
+    with Nodes(nodes.directory / "sets", environment=environment, **layout) as sets:
+        until("the accounts", lambda: admin(sets, "GET", "list-canned-policies").status == 200)
+
+        def unknown(count: int) -> int:
+            answers = [sets.request(1, "GET", "/", keys=(f"key{n}", SECRET)) for n in range(count)]
+            return sum(answer.status == 403 for answer in answers)
+
+        assert unknown(10) == 10
+        for drive in (3, 4):
+            sets.drive(1, drive).rename(sets.directory / f"away{drive}")
+        until("the outage", lambda: unknown(20) < 20)
+        # A key can be in three files. All are in the first set for an eighth of the keys, and the last for half.
+        assert unknown(240) < 70
+
+
+@fixed_by("one-check-for-every-way", **ONE)
+def test_lock_of_a_copy_is_not_judged_by_the_version_of_its_source(nodes: Nodes) -> None:
+    bucket = nodes.bucket(locked=True)
+    version = must(nodes.put(1, f"{bucket}/source", b"data")).headers["x-amz-version-id"]
+    copies = may("GetObject", "GetObjectVersion", "PutObject", on=("*",))
+    header = {
+        "X-Amz-Copy-Source": f"{bucket}/source?versionId={version}",
+        "X-Amz-Object-Lock-Legal-Hold": "ON",
+    }
+    found = {}
+    for name, condition in (
+        ("of-source", {"StringEquals": {"s3:versionid": version}}),
+        ("of-others", {"StringNotEquals": {"s3:versionid": version}}),
+    ):
+        keys = user(nodes, name, copies, may("PutObjectLegalHold", on=("*",), **condition))
+        found[name] = nodes.request(1, "PUT", f"{bucket}/{name}", None, header, keys=keys).status
+    assert found == {"of-source": 403, "of-others": 200}

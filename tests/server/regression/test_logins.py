@@ -30,6 +30,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._api.crypto import d
 from tests.server.regression.exploits.site import encoded, may
 from tests.server.regression.exploits.site import token as signed_token
 from tests.server.regression.names import ONE_SERVER, admin
+from tests.server.regression.test_account_rights import imported
 from tests.server.regression.test_integrity_accounts import ADMIN, SECRET, add_user, attach
 from tests.server.regression.test_integrity_keycloak import Keycloak, keycloak  # noqa: F401
 from tests.server.regression.test_policies import add_policy, document
@@ -462,3 +463,34 @@ def test_no_user_is_served_before_the_first_load_of_the_accounts(nodes: Nodes) -
         found = [each.result() for each in (pool.submit(scrape), pool.submit(request))]
     nodes.kill(1)
     assert found == [403, 503]
+
+
+@fixed_by("canonical-names", **ONE)
+def test_name_of_a_login_stays_taken_for_imports_and_after_its_sessions(
+    nodes: Nodes,
+    keycloak: Keycloak,  # noqa: F811
+) -> None:
+    use_provider(nodes, keycloak)
+    login = must(log_in(nodes, "Web", WebIdentityToken=signed(keycloak)))
+    taken = json.loads(must(send(nodes, login, "GET", f"{ADMIN}/accountinfo")).body)["AccountName"]
+    body, free = {"secretKey": SECRET, "status": "enabled"}, "x" * len(taken)
+    for _attempt in range(2):
+        assert imported(nodes, "users", {taken: body, free: body})["added"]["users"] == [free]
+    must(admin(nodes, "POST", "revoke-tokens/builtin", user=taken, fullRevoke="true"), 204)
+    must(send(nodes, login, "GET", "/"), 403)
+    assert admin(nodes, "PUT", "add-user", body, sealed=True, accessKey=taken).status == 400
+
+
+@fixed_by("checked-logins", **ONE)
+def test_imported_key_passes_no_deny_by_the_spelling_of_its_dn(
+    nodes: Nodes, directory: Directory
+) -> None:
+    use_directory(nodes, directory)
+    bucket, name = nodes.bucket(), f"uid=alice,{PEOPLE}"
+    deny = may("PutObject", on=("*",), effect="Deny", StringEquals={"ldap:user": name})
+    grant(nodes, "readers", may("*", on=("*",)), deny)
+    spelt = name.replace("uid=", "UID=")
+    entry = {"parent": spelt, "secretKey": SECRET, "groups": [f"cn=readers,{GROUPS}"]}
+    imported(nodes, "svcaccts", {"old": entry | {"claims": {"ldapUser": spelt}}})
+    must(nodes.request(1, "GET", bucket, keys=("old", SECRET)))
+    assert nodes.request(1, "PUT", f"{bucket}/key", keys=("old", SECRET)).status == 403

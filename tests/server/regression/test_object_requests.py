@@ -269,3 +269,21 @@ def test_strangers_with_slow_bodies_leave_room_for_accounts(nodes: Nodes) -> Non
     for upload in uploads:
         upload.sendall(post.body[50_000:])
         assert receive(upload).status == 204
+
+
+@fixed_by("bounded-requests", environment={"MINIO_KMS_SECRET_KEY": f"key:{'A' * 43}="}, **ONE)
+def test_negative_length_is_not_taken_for_an_unknown_one(nodes: Nodes) -> None:
+    key, found = f"{public_bucket(nodes)}/key", {}
+    sealed = {"X-Amz-Server-Side-Encryption": "AES256"}
+    upload = must(nodes.request(1, "POST", key, {"uploads": ""}, sealed)).one("UploadId")
+    for length in ("-2", "4"):
+        header = {
+            "X-Amz-Content-Sha256": "STREAMING-UNSIGNED-PAYLOAD-TRAILER",
+            "X-Amz-Decoded-Content-Length": length,
+        }
+        body = b"4\r\ndata\r\n0\r\n\r\n"
+        found[length] = [
+            nodes.request(1, "PUT", key, query, header | more, body, keys=None).status
+            for query, more in ((None, sealed), ({"uploadId": upload, "partNumber": "1"}, {}))
+        ]
+    assert found == {"-2": [411, 411], "4": [200, 200]}

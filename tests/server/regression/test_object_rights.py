@@ -175,10 +175,14 @@ def test_import_excludes_no_prefix_of_a_locked_bucket_from_versioning(nodes: Nod
         "<VersioningConfiguration><Status>Enabled</Status>"
         "<ExcludedPrefixes><Prefix>a/</Prefix></ExcludedPrefixes></VersioningConfiguration>"
     )
-    buckets = nodes.bucket(locked=True), nodes.bucket(versioned=True)
+    buckets = nodes.bucket(locked=True), nodes.bucket(versioned=True), nodes.bucket(versioned=True)
     must(nodes.set(1, buckets[0], "object-lock", DEFAULT_RETENTION))
+    # A replicated bucket may exclude prefixes, so its backup must load.
+    remote = nodes.url(1).replace("://", "://{}:{}@".format(*ROOT_USER)) + buckets[1]
+    nodes.mc(1, "replicate", "add", f"s3{buckets[2]}", f"--remote-bucket={remote}")
     with zipfile.ZipFile(backup := io.BytesIO(), "w") as archive:
         for bucket in buckets:
             archive.writestr(f"{bucket[1:]}/versioning.xml", setting)
     must(admin(nodes, "PUT", "import-bucket-metadata", backup.getvalue()))
-    assert [nodes.get(1, each, versioning="").all("Prefix") for each in buckets] == [[], ["a/"]]
+    found = [nodes.get(1, each, versioning="").all("Prefix") for each in buckets]
+    assert found == [[], ["a/"], ["a/"]]

@@ -5,6 +5,7 @@ package cmd
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 
 	"github.com/minio/minio/internal/auth"
@@ -40,4 +41,21 @@ func maySeeKey(r *http.Request, cred auth.Credentials, owner bool, key auth.Cred
 // mayRevokeFor is for removing keys and tokens. Root's are removed only by root.
 func mayRevokeFor(r *http.Request, cred auth.Credentials, owner bool, user string) bool {
 	return (owner || user != globalActiveCred.AccessKey) && mayForKeysOf(r, cred, owner, policy.RemoveServiceAccountAdminAction, user)
+}
+
+type ownerCheckKey struct{}
+
+// ifOwnerIs makes the removal of a key depend on its stored owner. The node may have missed that the key was made anew.
+func ifOwnerIs(ctx context.Context, permitted func(parent string) bool) context.Context {
+	return context.WithValue(ctx, ownerCheckKey{}, permitted)
+}
+
+// checkStoredOwner is called under the key's lock. A key that cannot be loaded stays removable.
+func (sys *IAMSys) checkStoredOwner(ctx context.Context, key string) error {
+	permitted, found := ctx.Value(ownerCheckKey{}).(func(string) bool)
+	stored := map[string]UserIdentity{}
+	if found && sys.store.loadUser(ctx, key, svcUser, stored) == nil && !permitted(stored[key].Credentials.ParentUser) {
+		return errIAMActionNotAllowed
+	}
+	return nil
 }

@@ -10,6 +10,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/puzpuzpuz/xsync/v3"
 )
 
 var errAccountFileTaken = AdminError{
@@ -102,6 +104,10 @@ func (sys *IAMSys) isNameOfLogin(ctx context.Context, name string) bool {
 	const hashedName = 43 // The length of the names that OIDC logins get.
 	if _, local := sys.store.GetUser(name); local || len(name) != hashedName && !isExternalUserName(name) {
 		return false
+	}
+	// A login's policies stay attached after its last session.
+	if sys.store.loadMappedPolicy(ctx, name, stsUser, false, xsync.NewMapOf[string, MappedPolicy]()) == nil {
+		return true
 	}
 	return slices.ContainsFunc(sys.keysAndTokens(ctx), func(account UserIdentity) bool {
 		return account.Credentials.ParentUser == name

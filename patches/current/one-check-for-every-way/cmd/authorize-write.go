@@ -100,6 +100,9 @@ func authorizeWrite(by writer, write objectWrite) APIErrorCode {
 			return refusal(args.Also, write.bucket)
 		}
 	}
+	if !write.replica {
+		values["versionid"] = []string{""} // The lock is for a new version, not for the source of a copy.
+	}
 	for _, further := range []struct {
 		action policy.Action
 		needed bool

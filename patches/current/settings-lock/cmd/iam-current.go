@@ -117,3 +117,13 @@ func (sys *IAMSys) setGroups(ctx context.Context, seen auth.Credentials, groups 
 	}
 	return nil
 }
+
+// absentOnlyIfAll returns the result of the last lookup of a key, unless that found nothing and an earlier one failed.
+func absentOnlyIfAll(last error, earlier ...error) error {
+	for _, err := range earlier {
+		if errors.Is(last, errNoSuchUser) && err != nil {
+			last = err
+		}
+	}
+	return last
+}
