@@ -13,7 +13,7 @@ import pytest
 
 from tests.server.regression.test_integrity_listings import fill
 from tests.server.regression.test_integrity_pages import expected, walk
-from tests.support.drives import missed
+from tests.support.drives import injected, missed
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
 from tests.support.s3 import must
@@ -91,11 +91,13 @@ def test_scan_that_cannot_be_resumed_is_given_up(nodes: Nodes) -> None:
 def test_name_of_metadata_cannot_break_a_listing(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     must(nodes.request(1, "PUT", f"{bucket}/a", None, {"x-amz-meta-a$b": "1", "x-amz-meta-c": "2"}))
-    must(nodes.request(1, "PUT", f"{bucket}/b", {"x-amz-meta-a><forged": "1"}))
+    must(
+        nodes.request(1, "PUT", f"{bucket}/b", {"x-amz-meta-a><forged": "1", "x-amz-meta-d:": "1"})
+    )
     for query in ({"list-type": "2"}, {"versions": ""}):
         page = must(nodes.get(1, bucket, metadata="true", **query))
         assert (page.all("Key"), page.all("X-Amz-Meta-C")) == (["a", "b"], ["2"])
-        assert not re.search(rb"\$|forged", page.body)
+        assert not re.search(rb"\$|forged|:>", page.body)
         ElementTree.fromstring(page.body)
     assert nodes.get(1, f"{bucket}/a").headers["x-amz-meta-a$b"] == "1"
 
@@ -150,3 +152,63 @@ def test_folder_is_listed_only_while_it_has_a_current_key(nodes: Nodes) -> None:
     with missed(nodes, f"{bucket}/a/new", 1):
         must(nodes.put(2, f"{bucket}/a/new", b"x"))
     assert walk(nodes, bucket, "list-type", 1000, delimiter="/")[0] == "a/"
+
+
+@fixed_by("listing-pages", fails_on="2.0.0")
+def test_probe_of_spark_misses_no_current_key(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    deleted = ["b.csv", "done/_SUCCESS", "done/day/_SUCCESS", "gone/day/_SUCCESS", "gone/day/x"]
+    fill(nodes, bucket, ["a.json", "a.json/x", "b.csv/x", "c.txt", "done/day/x", *deleted])
+    must(nodes.delete_all(1, bucket, [(key, "") for key in deleted]))
+
+    def probe(prefix: str) -> list[str]:
+        query = {"list-type": "2", "delimiter": "/", "max-keys": "2", "prefix": prefix}
+        agent = {"User-Agent": "Hadoop 3.4.1, scala/2.13.16"}
+        page = must(nodes.request(1, "GET", bucket, query, agent))
+        return page.all("Key") + [name for name in page.all("Prefix") if name != prefix]
+
+    found = [probe(prefix) for prefix in ("a.json/", "b.csv/", "done/", "c.txt/", "gone/")]
+    assert found == [["a.json/x"], ["b.csv/x"], ["done/day/"], [], []]
+
+
+@fixed_by("objects-below-objects", fails_on="2.0.0")
+def test_key_below_a_damaged_object_is_listed(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    fill(nodes, bucket, ["a", "a/b"])
+    for node in nodes.all:
+        nodes.file(node, f"{bucket}/a/xl.meta").write_bytes(b"")
+    assert must(nodes.list(1, bucket)).all("Key") == ["a/b"]
+
+
+@fixed_by("listings-by-quorum", fails_on="2.0.0")
+def test_read_error_of_a_drive_does_not_shorten_a_listing(nodes: Nodes) -> None:
+    bucket, keys = nodes.bucket(), ["a", "d/e/x", "z"]
+    fill(nodes, bucket, keys)
+    faults = (
+        ("", "d/e", "getdents64:error=ENOMEM"),
+        ("", "d/e/x/xl.meta", "read:error=EIO"),
+        ("d/", "d", "getdents64:error=EIO"),
+    )
+    statuses = []
+    for prefix, path, rule in faults:
+        assert eventually(lambda: nodes.list(1, bucket).all("Key") == keys, 30)
+        with injected(nodes, 2, rule, nodes.file(2, f"{bucket}/{path}")):
+            for node in (1, 2):
+                listed = nodes.list(node, bucket, prefix=prefix).all("Key")
+                assert listed == [key for key in keys if key.startswith(prefix)]
+            with injected(nodes, 3, rule, nodes.file(3, f"{bucket}/{path}")):
+                statuses += [nodes.list(node, bucket, prefix=prefix).status for node in (1, 2)]
+    assert statuses == [503] * 6
+
+
+@fixed_by("list-uploads-by-prefix", fails_on="2.0.0")
+def test_upload_with_one_damaged_copy_is_listed(nodes: Nodes) -> None:
+    bucket, keys = nodes.bucket(), []
+    for node in nodes.all:
+        uploads = nodes.file(node, ".minio.sys/multipart")
+        earlier = set(uploads.glob("*/*/xl.meta"))
+        keys.append(f"key{node}")
+        nodes.begin_upload(1, f"{bucket}/{keys[-1]}")
+        (copy,) = set(uploads.glob("*/*/xl.meta")) - earlier
+        copy.write_bytes(b"no metadata at all")
+    assert must(nodes.get(1, bucket, uploads="", prefix="key")).all("Key") == keys

@@ -128,8 +128,9 @@ func (er erasureObjects) walkUploads(ctx context.Context, prefix string, found f
 			disks: disks, bucket: minioMetaBucket, path: root + directory, recursive: true, minDisks: quorum,
 			agreed: func(entry metaCacheEntry) { report(&entry) },
 			partial: func(entries metaCacheEntries, _ []error) {
-				if entry, holders := entries.firstFound(); holders >= quorum {
-					report(entry)
+				sound := slices.IndexFunc(entries, func(entry metaCacheEntry) bool { return entry.isObject() && !unusable(entry) })
+				if _, holders := entries.firstFound(); holders >= quorum && sound >= 0 {
+					report(&entries[sound])
 				}
 			},
 		})

@@ -69,6 +69,7 @@ type keyDir struct {
 	metadata  []byte
 	err       error // Of reading the metadata.
 	keysBelow bool
+	opened    bool // If not, err is about the directory.
 }
 
 // readKeyDirs reads the first of a directory's entries, at least one. They share one deadline and one path
@@ -103,6 +104,7 @@ func readKeyDir(at int, dir string) (found keyDir) {
 		return keyDir{err: err}
 	}
 	defer syscall.Close(fd)
+	found.opened = true
 	found.metadata, found.err = readMetadataAt(fd)
 	dirs := dataDirsOf(found.metadata)
 	found.keysBelow = anyDirEntry(fd, func(name string, isDir bool) bool {

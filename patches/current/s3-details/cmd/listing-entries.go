@@ -20,7 +20,7 @@ func isElementName(name string) bool {
 		default:
 			token, _ := xml.NewDecoder(strings.NewReader("<" + name + ">")).RawToken()
 			element, _ := token.(xml.StartElement)
-			return element.Name.Local == name
+			return element.Name.Local == name && !strings.Contains(name, ":") // A colon would need a namespace.
 		}
 	}
 	return name != ""
