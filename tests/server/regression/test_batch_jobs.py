@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import base64
 import json
+import shutil
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
@@ -21,7 +23,7 @@ from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
 from tests.support.replicas import other_site, replicate, version_ids
-from tests.support.s3 import Response, must, receive
+from tests.support.s3 import TAGS, VERSIONING, Response, must, receive
 from tests.support.waiting import eventually, until
 
 pytestmark = pytest.mark.nightly
@@ -69,6 +71,8 @@ class Source(BaseHTTPRequestHandler):
             body = b"<LocationConstraint/>"
         elif "versioning" in self.path:
             body = b"<VersioningConfiguration/>"
+        elif "tagging" in self.path:
+            body = TAGS % b"unlisted"
         elif "list-type" in self.path:
             self.server.open.wait(90)
             item = "<Contents><Key>{}</Key><ETag>11</ETag><Size>1</Size>{}"
@@ -79,6 +83,8 @@ class Source(BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(len(body)))
         self.send_header("Last-Modified", self.date_time_string())
         self.send_header("ETag", '"11"')
+        if self.path.endswith("/labelled"):
+            self.send_header("x-amz-tagging-count", "1")
         self.end_headers()
         self.wfile.write(body)
 
@@ -322,3 +328,97 @@ def test_job_needs_the_permissions_for_its_filter_and_for_versions(nodes: Nodes)
                 job = copying(nodes.url(1), "source", nodes.bucket(), bucket)
                 begun = start_as(nodes, user, "replicate", **job)
             assert begun.status == wanted, actions
+
+
+def result_as(nodes: Nodes, user: tuple[str, str], job: dict[str, Any]) -> dict[str, Any]:
+    begun = start_as(nodes, user, "replicate", **job)
+    until("the job", lambda: any(map(status(nodes, begun).get, ("complete", "failed"))))
+    return status(nodes, begun)
+
+
+@fixed_by("batch-needs-permissions", **ONE)
+def test_push_sends_only_what_its_account_may_read(nodes: Nodes) -> None:
+    reads = ["s3:GetObjectTagging", "s3:GetObjectRetention", "s3:GetObjectLegalHold"]
+    objects: dict[str, dict[str, str]] = {
+        "plain": {},
+        "secret": {"x_amz_tagging": "level=secret"},
+        "tagged": {"x_amz_tagging": "level=public"},
+        "held": {"x_amz_object_lock_legal_hold": "ON"},
+        "retained": {
+            "x_amz_object_lock_mode": "GOVERNANCE",
+            "x_amz_object_lock_retain_until_date": "2099-01-01T00:00:00Z",
+        },
+    }
+    public = {"StringNotEquals": {"s3:ExistingObjectTag/level": "secret"}}
+    for further, condition, wanted in (
+        ([], {}, {"plain"}),
+        (reads, public, set(objects) - {"secret"}),
+        (reads, {}, set(objects)),
+    ):
+        source, target = nodes.bucket(locked=True), nodes.bucket(locked=True)
+        for key, headers in objects.items():
+            must(nodes.put(1, f"{source}/{key}", b"x", **headers))
+        rights = [statement("Allow", "s3:GetObject", f"{source}/*", **condition)]
+        if further:
+            rights.append(statement("Allow", further, f"{source}/*"))
+        job = copying(nodes.url(1), "target", source, target)
+        result = result_as(nodes, account(nodes, source, rights), job)
+        assert (keys(nodes, target), result["complete"]) == (wanted, wanted == set(objects))
+
+
+@fixed_by("batch-needs-permissions", **ONE)
+def test_pull_needs_the_permissions_for_ids_and_delete_markers(nodes: Nodes) -> None:
+    source = nodes.bucket(versioned=True)
+    for key in ("deleted", "kept"):
+        must(nodes.put(1, f"{source}/{key}", b"x"))
+    must(nodes.delete(1, f"{source}/deleted"))
+    must(nodes.set(1, source, "versioning", VERSIONING % b"Suspended"))
+    must(nodes.put(1, f"{source}/plain", b"x"))
+    for further, versioned, wanted in (
+        ([], False, ["plain"]),
+        (["s3:ReplicateObject"], True, ["kept", "plain"]),
+        (["s3:ReplicateObject", "s3:DeleteObject"], True, ["deleted", "deleted", "kept", "plain"]),
+    ):
+        target = nodes.bucket(versioned)
+        user = account(nodes, target, [statement("Allow", ["s3:PutObject", *further], "/*")])
+        result = result_as(nodes, user, copying(nodes.url(1), "source", source, target))
+        assert sorted(nodes.get(1, target, versions="").all("Key")) == wanted
+        assert result["complete"] == ("deleted" in wanted)
+
+
+def packed(value: Any) -> bytes:
+    """Return the MessagePack of a short map, list or text, or of a time in seconds."""
+    if isinstance(value, dict):
+        return bytes([0x80 + len(value)]) + b"".join(map(packed, sum(value.items(), ())))
+    if isinstance(value, list):
+        return bytes([0x90 + len(value)]) + b"".join(map(packed, value))
+    if isinstance(value, str):
+        return bytes([0xA0 + len(value)]) + value.encode()
+    return b"\xc7\x0c\x05" + int(value).to_bytes(8, "big") + bytes(4)
+
+
+@fixed_by("jobs-run-once", **ONE)
+def test_expiry_whose_report_was_cleaned_up_does_not_run_again(nodes: Nodes) -> None:
+    old, recent, definitions = (nodes.bucket() for _ in range(3))
+    for name, bucket, days in (("expire-a", old, 4), ("expire-b", recent, 1)):
+        must(nodes.put(1, f"{bucket}/key", b"x"))
+        expire = {"APIVersion": "v1", "Bucket": bucket[1:], "Rules": [{"Type": "object"}]}
+        started = time.time() - days * 86400
+        job = {"ID": name, "User": ROOT_USER[0], "Started": started, "Expire": expire}
+        must(nodes.put(1, f"{definitions}/{name}", packed(job)))
+    nodes.stop(1)
+    stored = nodes.file(1, ".minio.sys/batch-jobs")
+    shutil.copytree(nodes.file(1, definitions), stored, dirs_exist_ok=True)
+    nodes.start(1)
+    assert eventually(lambda: not keys(nodes, recent), 40)
+    assert not (stored / "expire-a").exists()
+    assert keys(nodes, old) == {"key"}
+
+
+@fixed_by("pull-by-key", **ONE)
+def test_pull_asks_for_the_tags_that_its_source_does_not_list(
+    nodes: Nodes, foreign: Service
+) -> None:
+    foreign.keys, bucket = {"labelled": ""}, nodes.bucket()
+    assert finish(nodes, "replicate", **foreign.pulled_into(bucket))["complete"]
+    assert nodes.get(1, f"{bucket}/labelled", tagging="").all("Value") == ["unlisted"]

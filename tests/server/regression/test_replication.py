@@ -402,3 +402,47 @@ def test_two_edits_of_a_target_both_stay(nodes: Nodes) -> None:
             must(each.result())
         target = targets(nodes, bucket)[0]
         assert (target["replicationSync"], target["disableProxy"]) == (True, False)
+
+
+@fixed_by("proxied-requests", **ONE)
+def test_request_for_tags_tells_no_stranger_whether_a_key_exists(nodes: Nodes) -> None:
+    bucket = nodes.bucket(versioned=True)
+    for key in ("present", "deleted"):
+        must(nodes.put(1, f"{bucket}/{key}", b"x"))
+    must(nodes.delete(1, f"{bucket}/deleted"))
+    stranger = account(nodes, bucket, [statement("Allow", "s3:PutObject", f"{bucket}/*")])
+    for key in ("present", "deleted", "absent"):
+        for who in (None, stranger):
+            answer = nodes.request(1, "GET", f"{bucket}/{key}", {"tagging": ""}, keys=who)
+            assert answer.status == 403, key
+    assert nodes.get(1, f"{bucket}/absent", tagging="").status == 404
+
+
+@fixed_by("replicate-every-object", **ONE | {"standalone": ["old", "new"], "drives": 4})
+def test_replica_with_a_customer_key_keeps_its_size_in_another_pool(nodes: Nodes) -> None:
+    def first_pool() -> dict[str, Any]:
+        return dict(json.loads(must(nodes.get(1, f"{ADMIN}/pools/list")).body)[0])
+
+    bucket, name = nodes.bucket(True), "x-minio-replication-server-side-encryption-"
+    seal = {
+        f"{name}sealed-key": base64.b64encode(bytes(64)).decode(),
+        f"{name}iv": base64.b64encode(bytes(32)).decode(),
+        f"{name}seal-algorithm": "DAREv2-HMAC-SHA256",
+        "x-minio-replication-encrypted-multipart": "true",
+    }
+    for number in range(40):
+        path = f"{bucket}/{number}"
+        begun = must(nodes.request(1, "POST", path, {"uploads": ""}, REPLICA | seal))
+        query = {"uploadId": begun.one("UploadId")}
+        # The encryption adds 32 bytes.
+        sent = nodes.request(1, "PUT", path, query | {"partNumber": "1"}, REPLICA, bytes(1032))
+        part = f"<Part><PartNumber>1</PartNumber><ETag>{must(sent).etag}</ETag></Part>"
+        parts = f"<CompleteMultipartUpload>{part}</CompleteMultipartUpload>".encode()
+        headers = REPLICA | {"x-minio-replication-actual-object-size": "1000"}
+        must(nodes.request(1, "POST", path, query, headers, parts))
+        if (nodes.directory / f"old1{path}").exists():
+            break
+    assert set(nodes.list(1, bucket).all("Size")) == {"1000"}
+    must(nodes.request(1, "POST", f"{ADMIN}/pools/decommission", {"pool": first_pool()["cmdline"]}))
+    assert eventually(lambda: first_pool()["decommissionInfo"]["complete"], 60)
+    assert nodes.list(1, bucket).all("Size") == ["1000"] * (number + 1)

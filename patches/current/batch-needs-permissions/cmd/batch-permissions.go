@@ -4,13 +4,16 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/minio/minio/internal/auth"
+	objectlock "github.com/minio/minio/internal/bucket/object/lock"
 	"github.com/minio/minio/internal/config/storageclass"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
@@ -27,8 +30,8 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 	by := newWriter(r, cred, cred.AccessKey == globalActiveCred.AccessKey)
 	values := by.conditions(r.Header)
 
-	allowed := true
-	require := func(bucket string, prefixes []string, actions ...policy.Action) {
+	mayAll := func(bucket string, prefixes []string, actions ...policy.Action) bool {
+		allowed := true
 		if len(prefixes) == 0 {
 			prefixes = []string{""}
 		}
@@ -39,6 +42,11 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 				allowed = allowed && by.may(args)
 			}
 		}
+		return allowed
+	}
+	allowed := true
+	require := func(bucket string, prefixes []string, actions ...policy.Action) {
+		allowed = allowed && mayAll(bucket, prefixes, actions...)
 	}
 	if expire := job.Expire; expire != nil {
 		require(expire.Bucket, expire.Prefix, policy.DeleteObjectAction, policy.DeleteObjectVersionAction)
@@ -56,16 +64,26 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 			// The source chooses the IDs and times of the versions, and so which ones are replaced or current.
 			require(copying.Target.Bucket, copying.pulledPrefixes(), policy.ReplicateObjectAction)
 		}
-		// An administrator of buckets restores objects as they were, and could change the bucket's policy anyway.
-		if !by.may(by.args(policy.ImportBucketMetadataAction, "", "", values)) {
-			copying.starter = &writer{by.cred, by.owner, func(brought http.Header) map[string][]string {
-				maps.Copy(brought, r.Header)
-				return by.conditions(brought)
-			}}
-		}
 	} else if copying != nil {
 		require(copying.Source.Bucket, copying.Source.Prefix, policy.GetObjectAction)
 		require(copying.Source.Bucket, copying.Source.Prefix, filterReads(copying.Flags.Filter.Tags, copying.Flags.Filter.Metadata)...)
+	}
+	// An administrator of buckets copies objects as they are, and could change the bucket's policy anyway.
+	if copying := job.Replicate; copying != nil && allowed && !by.may(by.args(policy.ImportBucketMetadataAction, "", "", values)) {
+		bucket, prefixes := copying.Source.Bucket, copying.Source.Prefix.F()
+		actions := []policy.Action{policy.GetObjectAction, policy.GetObjectTaggingAction, policy.GetObjectRetentionAction, policy.GetObjectLegalHoldAction}
+		if copying.RemoteToLocal() {
+			bucket, prefixes = copying.Target.Bucket, copying.pulledPrefixes()
+			actions = []policy.Action{policy.ReplicateObjectAction, policy.DeleteObjectAction, policy.DeleteObjectVersionAction}
+		}
+		copying.granted = map[string]bool{}
+		for _, action := range actions {
+			copying.granted[string(action)] = mayAll(bucket, prefixes, action)
+		}
+		copying.starter = &writer{by.cred, by.owner, func(brought http.Header) map[string][]string {
+			maps.Copy(brought, r.Header)
+			return by.conditions(brought)
+		}}
 	}
 	return allowed
 }
@@ -138,4 +156,63 @@ func (r *BatchJobReplicateV1) authorizePull(key string, meta map[string]string) 
 		return PrefixAccessDenied{Bucket: write.bucket, Object: key}
 	}
 	return nil
+}
+
+// authorizeVersion checks the actions for one local version, with its ID and its tags.
+func (r *BatchJobReplicateV1) authorizeVersion(version ObjectInfo, actions ...policy.Action) error {
+	if r.starter == nil {
+		return nil
+	}
+	values := r.starter.conditions(http.Header{})
+	conditionValues(values).addStoredTags(version.UserTags)
+	if version.VersionID != "" {
+		values["versionid"] = []string{version.VersionID}
+	}
+	for _, action := range actions {
+		allowed := r.starter.may(r.starter.args(action, version.Bucket, version.Name, values))
+		if r.starter.cred.IsExpired() {
+			allowed = r.granted[string(action)]
+		}
+		if !allowed {
+			return PrefixAccessDenied{Bucket: version.Bucket, Object: version.Name}
+		}
+	}
+	return nil
+}
+
+// authorizePush checks what the start of a job cannot know: the tags and the lock that leave with a version.
+func (r *BatchJobReplicateV1) authorizePush(version ObjectInfo) error {
+	actions := []policy.Action{policy.GetObjectAction}
+	if version.UserTags != "" {
+		actions = append(actions, policy.GetObjectTaggingAction)
+	}
+	if objectlock.GetObjectRetentionMeta(version.UserDefined).Mode.Valid() {
+		actions = append(actions, policy.GetObjectRetentionAction)
+	}
+	if objectlock.GetObjectLegalHoldMeta(version.UserDefined).Status.Valid() {
+		actions = append(actions, policy.GetObjectLegalHoldAction)
+	}
+	return r.authorizeVersion(version, actions...)
+}
+
+// authorizePlace checks what a listed version does to the stored ones of its key, if it gets this ID.
+// A source can list IDs, delete markers and future times also for a bucket without versioning.
+func (r *BatchJobReplicateV1) authorizePlace(listed ObjectInfo, key, id string, stored []ObjectInfo) error {
+	bucket := r.Target.Bucket
+	var actions []policy.Action
+	if listed.DeleteMarker || cmp.Or(id, nullVersionID) != nullVersionID || time.Until(listed.ModTime) > globalMaxSkewTime ||
+		globalBucketVersioningSys.Enabled(bucket) || globalBucketVersioningSys.Suspended(bucket) {
+		actions = append(actions, policy.ReplicateObjectAction)
+	}
+	if listed.DeleteMarker {
+		actions = append(actions, policy.DeleteObjectAction)
+	}
+	place := ObjectInfo{Bucket: bucket, Name: key}
+	if at := indexOfVersion(stored, id); at >= 0 && !stored[at].DeleteMarker {
+		place.UserTags = stored[at].UserTags
+		if listed.DeleteMarker {
+			actions = append(actions, policy.DeleteObjectVersionAction)
+		}
+	}
+	return r.authorizeVersion(place, actions...)
 }

@@ -110,6 +110,10 @@ func (j *BatchJobPool) resumeJob(file string) error {
 	if err != nil || report.Complete || report.Failed {
 		return err
 	}
+	if report.LastUpdate.IsZero() && time.Since(job.Started) > oldJobsExpiration {
+		job.delete(j.ctx, j.objLayer) // Other builds remove the report of a finished job before its definition.
+		return nil
+	}
 	if err = job.findStarter(); errors.Is(err, errJobRevoked) {
 		j.fail(job, err)
 		return nil

@@ -78,10 +78,15 @@ func proxyGetTaggingToRepTarget(ctx context.Context, r *http.Request, bucket, ke
 	if err == nil {
 		return found[0].tags, proxyResult{}
 	}
-	if authorizeRequest(ctx, r, policy.GetObjectTaggingAction) != ErrNone {
-		err = errAuthentication
+	return nil, proxyResult{Err: unreadTagsError(ctx, r, err)}
+}
+
+// unreadTagsError tells only a caller who may read tags that a version is absent or deleted.
+func unreadTagsError(ctx context.Context, r *http.Request, err error) error {
+	if !isErrBucketNotFound(err) && !isErrReadQuorum(err) && authorizeRequest(ctx, r, policy.GetObjectTaggingAction) != ErrNone {
+		return errAuthentication
 	}
-	return nil, proxyResult{Err: err}
+	return err
 }
 
 // proxyTaggingToRepTarget sets the tags, or with nil removes them, if the caller may do so to every copy.

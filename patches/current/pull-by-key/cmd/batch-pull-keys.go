@@ -22,7 +22,10 @@ const (
 	pullHeartbeat    = 5 * time.Second
 )
 
-var errPullMarkerFailed = errors.New("not copied, because its delete marker has failed")
+var (
+	errPullMarkerFailed = errors.New("not copied, because its delete marker has failed")
+	errPullLacksTags    = errors.New("the source does not list the object's tags: its account needs s3:GetObjectTagging")
+)
 
 // pullKey copies the listed versions of one key, newest first, so that no older one is served meanwhile.
 // It reports the result of each version to done.
@@ -38,13 +41,29 @@ func (r *BatchJobReplicateV1) pullKey(ctx context.Context, api ObjectLayer, sour
 	for _, version := range listed {
 		err := blocked
 		if id, due := r.placeVersion(version, key, stored); err == nil && due {
-			err = r.ReplicateFromSource(ctx, api, source, version, id)
+			if err = r.authorizePlace(version, key, id, stored); err == nil {
+				err = r.pullVersion(ctx, api, source, version, id)
+			}
 		}
 		if version.DeleteMarker && err != nil {
 			blocked = cmp.Or(blocked, errPullMarkerFailed)
 		}
 		done(version, err)
 	}
+}
+
+// pullVersion asks for the tags if only the read shows that there are some. Only MinIO lists them.
+func (r *BatchJobReplicateV1) pullVersion(ctx context.Context, api ObjectLayer, source *minio.Core, version ObjectInfo, id string) error {
+	err := r.ReplicateFromSource(ctx, api, source, version, id)
+	if !errors.Is(err, errPullLacksTags) {
+		return err
+	}
+	held, failure := source.GetObjectTagging(ctx, r.Source.Bucket, version.Name, minio.GetObjectTaggingOptions{VersionID: version.VersionID})
+	if failure != nil {
+		return err
+	}
+	version.UserTags = held.String()
+	return r.ReplicateFromSource(ctx, api, source, version, id)
 }
 
 func storedVersions(ctx context.Context, api ObjectLayer, bucket, key string) (stored []ObjectInfo, err error) {
@@ -109,7 +128,7 @@ func (r *BatchJobReplicateV1) placeVersion(version ObjectInfo, key string, store
 // completeMetadata adds what a listing omits, and removes what describes only the source's storage.
 func completeMetadata(meta map[string]string, got minio.ObjectInfo) error {
 	if got.UserTagCount > 0 && meta[xhttp.AmzObjectTagging] == "" {
-		return errors.New("the source does not list the object's tags: its account needs s3:GetObjectTagging")
+		return errPullLacksTags
 	}
 	if !got.Expires.IsZero() {
 		meta["expires"] = got.Expires.UTC().Format(http.TimeFormat)

@@ -28,7 +28,7 @@ func (r BatchJobReplicateV1) writeAsArchive(ctx context.Context, store ObjectLay
 	go func() {
 		defer close(members)
 		for _, version := range versions {
-			member, err := openMember(ctx, store, version, prefix)
+			member, err := r.openMember(ctx, store, version, prefix)
 			if err != nil {
 				stop(err)
 				return
@@ -49,12 +49,15 @@ func (r BatchJobReplicateV1) writeAsArchive(ctx context.Context, store ObjectLay
 	return err
 }
 
-func openMember(ctx context.Context, store ObjectLayer, listed ObjectInfo, prefix string) (member minio.SnowballObject, err error) {
+func (r BatchJobReplicateV1) openMember(ctx context.Context, store ObjectLayer, listed ObjectInfo, prefix string) (member minio.SnowballObject, err error) {
 	reader, err := store.GetObjectNInfo(ctx, listed.Bucket, listed.Name, nil, nil, ObjectOptions{VersionID: listed.VersionID})
 	if err != nil {
 		return member, err
 	}
 	opts, _, err := batchReplicationOpts(ctx, "", reader.ObjInfo)
+	if err == nil {
+		err = r.authorizePush(reader.ObjInfo)
+	}
 	if err == nil && !reader.ObjInfo.ModTime.Equal(listed.ModTime) {
 		err = PreConditionFailed{} // It was replaced, and the archive has room only for the listed size.
 	}

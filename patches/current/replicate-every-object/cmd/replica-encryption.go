@@ -54,7 +54,8 @@ func hasSeal(meta map[string]string) bool {
 	})
 }
 
-// sizeOfReplica returns the size that clients see of a completed replica. Only SSE-C parts arrive as ciphertext.
+// sizeOfReplica returns the size that clients see of a completed upload. Only the parts of an SSE-C replica
+// arrive as ciphertext, and they keep that size when they move to another pool.
 func sizeOfReplica(fi FileInfo, arrived int64) (size int64) {
 	if !crypto.SSEC.IsEncrypted(fi.Metadata) || fi.IsCompressed() {
 		return arrived
