@@ -349,21 +349,26 @@ def test_push_sends_only_what_its_account_may_read(nodes: Nodes) -> None:
             "x_amz_object_lock_retain_until_date": "2099-01-01T00:00:00Z",
         },
     }
-    public = {"StringNotEquals": {"s3:ExistingObjectTag/level": "secret"}}
-    for further, condition, wanted in (
-        ([], {}, {"plain"}),
-        (reads, public, set(objects) - {"secret"}),
-        (reads, {}, set(objects)),
-    ):
+    for further, wanted in (([], {"plain"}), (reads, set(objects))):
         source, target = nodes.bucket(locked=True), nodes.bucket(locked=True)
         for key, headers in objects.items():
             must(nodes.put(1, f"{source}/{key}", b"x", **headers))
-        rights = [statement("Allow", "s3:GetObject", f"{source}/*", **condition)]
+        rights = [statement("Allow", "s3:GetObject", f"{source}/*")]
         if further:
             rights.append(statement("Allow", further, f"{source}/*"))
         job = copying(nodes.url(1), "target", source, target)
         result = result_as(nodes, account(nodes, source, rights), job)
         assert (keys(nodes, target), result["complete"]) == (wanted, wanted == set(objects))
+
+
+@fixed_by("batch-needs-permissions", **ONE)
+def test_allow_with_a_condition_on_tags_does_not_hold_for_all_keys(nodes: Nodes) -> None:
+    source, target = nodes.bucket(), nodes.bucket()
+    must(nodes.put(1, f"{source}/dir/key", b"x", x_amz_tagging="level=secret"))
+    public = {"StringNotEquals": {"s3:ExistingObjectTag/level": "secret"}}
+    user = account(nodes, source, [statement("Allow", "s3:GetObject", "/*", **public)])
+    job = copying(nodes.url(1), "target", source, target)
+    assert start_as(nodes, user, "replicate", **job).status == 403
 
 
 @fixed_by("batch-needs-permissions", **ONE)

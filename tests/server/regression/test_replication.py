@@ -10,6 +10,7 @@ import io
 import json
 import re
 import tarfile
+import time
 from concurrent.futures import ThreadPoolExecutor, wait
 from typing import Any
 from uuid import UUID
@@ -307,6 +308,23 @@ def test_marker_that_is_removed_before_it_arrives_leaves_both_sites(nodes: Nodes
         site.thaw(1)
         assert eventually(lambda: not any(map(on_drive, markers)))
         assert not eventually(lambda: version_ids(site, bucket) != list(versions.values()), 3)
+
+
+@fixed_by("resync-runs-to-its-end", **ONE)
+def test_resync_keeps_the_newer_of_two_null_versions(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket = nodes.bucket()
+        must(site.put(1, bucket, b""))
+        for body, keys in ((b"older", "ab"), (b"newer", "ba")):
+            time.sleep(1.1)  # Last-Modified has whole seconds.
+            for cluster, key in zip((nodes, site), keys):
+                must(cluster.put(1, f"{bucket}/{key}", body))
+        must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+        must(site.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+        target = site.url(1).replace("://", "://{}:{}@".format(*ROOT_USER)) + bucket
+        nodes.mc(1, "replicate", "add", f"s3{bucket}", f"--remote-bucket={target}")
+        resync(nodes, bucket, site)
+        assert [site.get(1, f"{bucket}/{key}").body for key in "ab"] == [b"newer"] * 2
 
 
 @fixed_by("resync-runs-to-its-end", **ONE)

@@ -39,6 +39,9 @@ func (statement Statement) AppliesBelow(args Args) bool {
 	prefix := args.BucketName + "/" + strings.TrimPrefix(strings.TrimSuffix(args.ObjectName, "*"), "/")
 	values := args.ConditionValues
 	if statement.Effect == Allow {
+		if len(statement.Conditions.Without(condition.ExistingObjectTag)) < len(statement.Conditions) {
+			return false // Some key can have other tags.
+		}
 		return (len(statement.Resources) == 0 || statement.Resources.matchesAll(prefix, values)) &&
 			!statement.NotResources.matchesSome(prefix) && statement.Conditions.Evaluate(values)
 	}
