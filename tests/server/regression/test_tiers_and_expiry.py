@@ -102,7 +102,9 @@ def test_check_of_a_new_tier_blocks_no_request_and_loses_no_other_change(nodes: 
         for added in adding:
             added.result()
     assert not blocked
-    assert all(tier_names(nodes, node) == set(map(str.upper, buckets)) for node in nodes.all)
+    # The other nodes load a change in the background.
+    names = set(map(str.upper, buckets))
+    assert eventually(lambda: all(tier_names(nodes, node) == names for node in nodes.all), 10)
 
 
 @fixed_by("tier-changes", **NEW)
