@@ -110,12 +110,13 @@ def test_every_nginx_security_rule_has_an_option_in_minio_lb_exceptions():
 
 
 def test_vulnerability_fixed_upstream_is_not_listed_for_later_releases(role):
+    entries = shipped()
     for item in role["releases"]["advisories"]:
         for fixed in item["fixed_in"]:
             distribution, name = fixed.split()[:2]
             later = [
                 raw
-                for raw in shipped()
+                for raw in entries
                 if raw["component"] == "server"
                 and raw["distribution"] == distribution
                 and raw["release"].removeprefix("RELEASE.") >= name.removeprefix("RELEASE.")
