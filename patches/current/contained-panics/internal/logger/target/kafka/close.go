@@ -1,6 +1,8 @@
 // Copyright (c) 2026 the oracle1.minio maintainers
 // SPDX-License-Identifier: AGPL-3.0-or-later
 
+//go:build go1.25
+
 package kafka
 
 import (
