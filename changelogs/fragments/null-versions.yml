@@ -5,3 +5,6 @@ security_fixes:
 bugfixes:
   - >-
     server - if both sites have a key from before versioning, replication no longer replaces the newer one at the target, or skips a newer source.
+breaking_changes:
+  - >-
+    server - an account that starts batch jobs or forced deletes needs an Allow without a condition on ``s3:ExistingObjectTag``. Add one for the prefix.
