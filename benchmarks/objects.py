@@ -20,6 +20,7 @@ import contextlib
 import json
 import os
 import random
+import signal
 import statistics
 import subprocess
 import sys
@@ -178,6 +179,8 @@ def main() -> None:
     parser.add_argument("--sizes", nargs="*", choices=SIZES, default=list(SIZES))
     parser.add_argument("--no-bulk", action="store_true", help="omit listings and bulk deletes")
     arguments = parser.parse_args()
+    # The clusters hold many gigabytes, which must also go when `timeout` ends the run.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         program = folder / "load"

@@ -29,6 +29,8 @@ def _as_root(monkeypatch):
 def machine(tmp_path, monkeypatch):
     """Return a container test cluster (Lab) without hosts, whose state files are in a temporary directory."""
     monkeypatch.setattr(containers, "STATE", tmp_path)
+    usage = shutil.disk_usage(tmp_path)._replace(free=2**40)
+    monkeypatch.setattr(containers.shutil, "disk_usage", lambda path: usage)
     made = containers.Lab("test", {"subnet": "198.18.9.0/24", "hosts": {}})
     made.dir.mkdir()
     return made
