@@ -8,6 +8,9 @@ breaking_changes:
   - >-
     server - a batch expiry keeps objects of exactly the size in ``lessThan`` or ``greaterThan``, and rejects ``greaterThan: 0``.
     To include that size, move the limit by one byte.
+  - >-
+    apply, bucket - an account other than root needs ``admin:ExportIAM`` to compare a replication target's key. Without it, each run sends the key
+    again and reports a change.
 security_fixes:
   - >-
     server - a batch job fails when its account is disabled or loses a permission, and is authorized again before it resumes.
