@@ -10,9 +10,18 @@ security_fixes:
   - >-
     server - a Deny of ``s3:GetObject`` also binds GetObjectAttributes for a version, and a Deny by tags binds the metadata in a listing and a
     read that a replica serves. The member names of a ZIP file with SSE-C are no longer served without its key.
+  - >-
+    server - the index of a ZIP file with SSE-S3 or SSE-KMS is encrypted also if an upload or a listing builds it. An index that is already stored
+    in plain text stays until the object is written again.
+  - >-
+    server - PutObjectRetention checks its permission first. Its errors told anonymous clients whether a key exists, and how long it is locked.
 bugfixes:
   - >-
     server - CopyObject keeps ``Expires``.
+  - >-
+    server - a ZIP file that is replaced while it is browsed no longer gets the index and the time of the previous one.
+  - >-
+    server - a range of a compressed member of a Snowball archive is no longer read from the start of the object.
   - >-
     server - a batch job that pushes small objects keeps their retention and legal hold.
   - >-

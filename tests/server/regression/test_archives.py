@@ -13,8 +13,10 @@ import hashlib
 import io
 import os
 import tarfile
+import time
 import zipfile
 import zlib
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
@@ -151,3 +153,73 @@ def test_gzip_archive_may_have_a_name_and_a_header_checksum(nodes: Nodes) -> Non
     archive = header + zlib.crc32(header).to_bytes(4, "little")[:2] + plain[10:]
     assert nodes.put(1, f"{bucket}/all.tgz", archive, **UNPACK).status == 200
     assert nodes.get(1, f"{bucket}/key").body == b"member"
+
+
+def zip_of(*names: str) -> bytes:
+    with zipfile.ZipFile(buffer := io.BytesIO(), "w") as archive:
+        for name in names:
+            archive.writestr(name, "text")
+    return buffer.getvalue()
+
+
+def members(nodes: Nodes, bucket: str, key: str) -> list[str]:
+    listing = nodes.request(1, "GET", bucket, {"list-type": "2", "prefix": f"{key}/"}, EXTRACT)
+    return [name.removeprefix(f"{key}/") for name in listing.all("Key")]
+
+
+@fixed_by("one-check-for-every-way", **ONE)
+def test_index_of_an_encrypted_zip_file_is_encrypted(nodes: Nodes) -> None:
+    bucket, archive = nodes.bucket(), zip_of("secret-name")
+    for kind in ("AES256", "aws:kms"):
+        for way in ("list", "put", "GET", "HEAD"):
+            path = f"{bucket}/{(key := f'{kind[:3]}-{way}.zip')}"
+            headers = {ways.ENCRYPTION: kind} | (EXTRACT if way == "put" else {})
+            must(nodes.put(1, path, archive, **headers))
+            if way.isupper():
+                must(nodes.request(1, way, f"{path}/secret-name", None, EXTRACT))
+            assert members(nodes, bucket, key) == ["secret-name"]
+            stored = (nodes.file(1, path) / "xl.meta").read_bytes()
+            assert b"zip-enc" in stored and b"secret-name" not in stored, key
+            assert nodes.request(1, "GET", f"{path}/secret-name", None, EXTRACT).body == b"text"
+
+
+@fixed_by("one-check-for-every-way", **ONE)
+def test_zip_index_is_not_stored_on_a_newer_object(nodes: Nodes) -> None:
+    """The index of many files takes long enough to build for an upload to overtake it."""
+    bucket, old = nodes.bucket(), zip_of(*map(str, range(60_000)))
+    with ThreadPoolExecutor(1) as thread:
+        for delay in range(0, 100, 10):
+            must(nodes.put(1, f"{bucket}/a.zip", old))
+            listing = thread.submit(members, nodes, bucket, "a.zip")
+            time.sleep(delay / 1000)
+            must(nodes.put(1, f"{bucket}/a.zip", zip_of("new")))
+            assert listing.result()
+            assert members(nodes, bucket, "a.zip")[:2] == ["new"]
+
+
+@fixed_by("one-check-for-every-way", **ONE | {"environment": {"MINIO_COMPRESSION_ENABLE": "on"}})
+def test_compressed_member_gets_the_range_index_of_an_upload(nodes: Nodes) -> None:
+    def index(key: str) -> bytes:
+        stored = (nodes.file(1, f"{bucket}/{key}") / "xl.meta").read_bytes()
+        rest = stored.split(b"PartIdx\x91\xc4")[1]  # MessagePack: one string, and its length.
+        return rest[: 1 + rest[0]]
+
+    bucket, body = nodes.bucket(), b"".join(b"%09d\n" % n for n in range(MIB))
+    must(nodes.put(1, f"{bucket}/upload.txt", body))
+    must(nodes.put(1, f"{bucket}/all.tar", packed("member.txt", body), **UNPACK))
+    assert index("member.txt") == index("upload.txt")
+    tail = nodes.request(1, "GET", f"{bucket}/member.txt", None, {"Range": "bytes=-25"})
+    assert tail.body == body[-25:]
+
+
+@fixed_by("bounded-requests", **ONE)
+def test_fan_out_of_a_form_with_many_fields_is_limited(nodes: Nodes) -> None:
+    """Each entry is checked with a copy of the form."""
+
+    def send(fields: int, entries: int) -> int:
+        form = ways.signed_form(write, None, {})
+        form["fields"] |= {f"x-ignore-{number}": "" for number in range(fields)}
+        return ways.send_form(write, form, *[{"key": "key"}] * entries)
+
+    write = overwrite(nodes, nodes.bucket())
+    assert (send(900, 600), send(900, 3)) == (400, 200)

@@ -204,3 +204,21 @@ def test_version_that_arrives_again_weakens_no_newer_lock(nodes: Nodes) -> None:
     }
     kept, lifted = ("ON", "2090"), ("OFF", "2085")
     assert found == {way: [kept, kept, lifted, kept, kept] for way in found}
+
+
+@fixed_by("SN-2026-015", fails_on="2.0.0", **ONE)
+def test_denied_retention_change_reveals_neither_the_key_nor_its_date(nodes: Nodes) -> None:
+    def status(key: str, year: int, keys: tuple[str, str] | None) -> int:
+        date = f"<RetainUntilDate>{year}-01-01T00:00:00Z</RetainUntilDate>"
+        body = f"<Retention><Mode>GOVERNANCE</Mode>{date}</Retention>".encode()
+        digest = {} if keys else {"x-amz-checksum-crc32": crc32(body)}
+        path = f"{bucket}/{key}"
+        return nodes.request(1, "PUT", path, {"retention": ""}, digest, body, keys=keys).status
+
+    bucket = nodes.bucket(locked=True)
+    must(nodes.put(1, f"{bucket}/key", b"x", **GOVERNED))
+    cases = (("absent", 2080), ("key", 2080), ("key", 2095))
+    for keys in (replicator(nodes, "denied", "s3:PutObjectRetention"), None):
+        assert [status(*case, keys) for case in cases] == [403, 403, 403]
+    allowed = replicator(nodes, "allowed")
+    assert [status(*case, allowed) for case in cases] == [404, 400, 200]

@@ -27,6 +27,8 @@ const (
 	maxSessionPolicyText = 64 * humanize.KiByte
 	maxTrailerSize       = 16 * humanize.KiByte
 	maxFanOutEntries     = 10_000
+	// maxFanOutFields limits the fields of a form times its entries. Each entry gets a copy of the form.
+	maxFanOutFields = 50 * maxFanOutEntries
 	// maxListenerEvents is how many events wait for a slow listener, for each node.
 	maxListenerEvents = 10_000
 	// maxShardRead is above the shard of any block size that a release has written.
@@ -63,6 +65,17 @@ func checkMetadataSize(metadata map[string]string) error {
 	}
 	if size > maxObjectMetadata {
 		return errMetadataTooLarge
+	}
+	return nil
+}
+
+func checkFanOutSize(form http.Header, entries int) error {
+	fields := 0
+	for _, values := range form {
+		fields += len(values)
+	}
+	if fields*entries > maxFanOutFields {
+		return fmt.Errorf("%d fields for each of %d fan-out entries are more than %d", fields, entries, maxFanOutFields)
 	}
 	return nil
 }
