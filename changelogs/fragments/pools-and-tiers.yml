@@ -4,6 +4,9 @@ security_fixes:
     server - with several pools, a replicated delete marker no longer replaces a locked version in another pool.
 bugfixes:
   - >-
+    server - a deleted key whose data is still in its tier is no longer listed or pushed as a delete marker. It still keeps its bucket from
+    being deleted until the tier responds.
+  - >-
     server - a batch expiry keeps a key whose delete marker was removed while the job ran. Batch jobs and lifecycle rules no longer take a
     version whose delete awaits replication for a delete marker, or for one of the versions to keep.
   - >-

@@ -40,3 +40,7 @@ bugfixes:
     server - a replica with an incomplete SSE-C key gets 400, and the size of a multipart replica is that of its parts.
   - >-
     server - tagging an absent key of a replicated bucket gets 404, and concurrent edits of a replication target no longer undo each other.
+  - >-
+    server - a read by part number that a replication target serves returns each part, with its range and the number of parts.
+  - >-
+    server - a resumed batch job that pulls counts each object once.

@@ -7,3 +7,5 @@ bugfixes:
     server - with versioning suspended, an expiry hides a key that has an older null delete marker.
   - >-
     server - an object in the legacy format stays readable if a copy onto its own version changes its SSE-C key.
+  - >-
+    server - a version that replication sends again no longer replaces newer tags. Without the time of the change, it weakens no lock.

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import json
 import shutil
 import threading
@@ -427,3 +428,23 @@ def test_pull_asks_for_the_tags_that_its_source_does_not_list(
     foreign.keys, bucket = {"labelled": ""}, nodes.bucket()
     assert finish(nodes, "replicate", **foreign.pulled_into(bucket))["complete"]
     assert nodes.get(1, f"{bucket}/labelled", tagging="").all("Value") == ["unlisted"]
+
+
+@fixed_by("pull-by-key", **ONE)
+def test_resumed_pull_counts_each_object_once(nodes: Nodes, foreign: Service) -> None:
+    class Stalling(Source):
+        def do_GET(self) -> None:
+            if self.path.endswith("/slow"):
+                restarted.wait(90)
+            with contextlib.suppress(ConnectionError):
+                super().do_GET()
+
+    restarted = threading.Event()
+    foreign.keys, foreign.RequestHandlerClass = {"key": "", "slow": ""}, Stalling
+    job = start_as(nodes, ROOT_USER, "replicate", **foreign.pulled_into(nodes.bucket()))
+    until("the stored count", lambda: status(nodes, job).get("replicate", {}).get("objects"))
+    nodes.kill(1)
+    restarted.set()
+    nodes.start(1)
+    assert eventually(lambda: status(nodes, job).get("complete"), 40)
+    assert status(nodes, job)["replicate"]["objects"] == 2

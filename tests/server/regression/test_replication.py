@@ -12,6 +12,7 @@ import re
 import tarfile
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
+from itertools import product
 from typing import Any
 from uuid import UUID
 
@@ -464,3 +465,96 @@ def test_replica_with_a_customer_key_keeps_its_size_in_another_pool(nodes: Nodes
     must(nodes.request(1, "POST", f"{ADMIN}/pools/decommission", {"pool": first_pool()["cmdline"]}))
     assert eventually(lambda: first_pool()["decommissionInfo"]["complete"], 60)
     assert nodes.list(1, bucket).all("Size") == ["1000"] * (number + 1)
+
+
+@fixed_by("proxied-requests", **ONE)
+def test_part_that_another_site_serves_has_its_range_and_the_count(nodes: Nodes) -> None:
+    def read(side: Nodes, method: str, key: str, number: int) -> tuple[object, ...]:
+        got = side.request(1, method, f"{bucket}/{key}", {"partNumber": str(number)})
+        if got.status != 206:
+            return (got.status,)
+        names = "content-range", "content-length", "x-amz-mp-parts-count"
+        return hash(got.body), *(got.headers.get(name) for name in names)
+
+    with other_site(nodes) as site:
+        bucket = nodes.bucket(versioned=True)
+        must(site.put(1, bucket, b""))
+        must(site.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+        target = site.url(1).replace("://", "://{}:{}@".format(*ROOT_USER)) + bucket
+        nodes.mc(1, "replicate", "add", f"s3{bucket}", f"--remote-bucket={target}")
+        path, parts = f"{bucket}/parts", [letter * (5 << 20) for letter in (b"a", b"b", b"c")]
+        upload = must(site.request(1, "POST", path, {"uploads": ""})).one("UploadId")
+        sent = [site.upload_part(1, path, upload, *part) for part in enumerate([*parts, b"d"], 1)]
+        must(site.complete_upload(1, path, upload, *(part.etag for part in sent)))
+        must(site.put(1, f"{bucket}/whole", b"whole"))
+        must(site.put(1, f"{bucket}/empty", b""))
+        for cell in product(("GET", "HEAD"), ("parts", "whole", "empty"), range(1, 6)):
+            assert read(nodes, *cell) == read(site, *cell), cell
+
+
+def send_again(nodes: Nodes, path: str, version: str, parts: bool, headers: dict[str, str]) -> None:
+    """Send the data of a replica, as a source does with each change of an encrypted version."""
+    query, headers = {"versionId": version}, REPLICA | headers
+    if parts:
+        upload = must(nodes.request(1, "POST", path, query | {"uploads": ""}, headers))
+        query = {"uploadId": upload.one("UploadId")}
+        etag = must(nodes.upload_part(1, path, query["uploadId"], 1, b"x")).etag
+        part = f"<Part><PartNumber>1</PartNumber><ETag>{etag}</ETag></Part>"
+        body = f"<CompleteMultipartUpload>{part}</CompleteMultipartUpload>".encode()
+        answer = nodes.request(1, "POST", path, query, REPLICA, body)
+    else:
+        answer = nodes.request(1, "PUT", path, query, headers, b"x")
+    if answer.status != 412:  # A locked version keeps its data.
+        must(answer)
+
+
+@fixed_by("replica-keeps-metadata", **ONE)
+def test_replica_that_arrives_again_keeps_newer_tags(nodes: Nodes) -> None:
+    for parts, held in product((False, True), repeat=2):
+        path, version = nodes.bucket(True, locked=held) + "/key", str(UUID(int=1, version=4))
+        always = {"x-amz-server-side-encryption": "AES256"}
+        always |= {"x-amz-object-lock-legal-hold": "ON"} if held else {}
+        for year, sent, wanted in (92, "a", "a"), (91, "b", "a"), (94, "", ""), (93, "c", ""):
+            at = {"x-minio-source-replication-tagging-timestamp": f"20{year}-01-01T00:00:00Z"}
+            tags = {"x-amz-tagging": f"tag={sent}"} if sent else {}
+            send_again(nodes, path, version, parts, always | at | tags)
+            assert tag(nodes, path) == wanted, (parts, held, year)
+
+
+@fixed_by("replica-keeps-metadata", **ONE)
+def test_source_without_tags_removes_only_older_ones_when_it_sends_again(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        path = replicate(nodes, site, locked=True, options=["--sync"]) + "/key"
+        version = arrive(nodes, path)
+        # Another ETag makes the source send the data.
+        other = REPLICA | {"x-minio-source-etag": "0" * 32}
+        other["x-minio-source-mtime"] = nodes.list(1, path[:-4]).one("LastModified")
+        for change, wanted in ("legal-hold", "newer"), ("tagging", ""):
+            must(site.request(1, "PUT", path, {"versionId": version}, other, b"x"))
+            must(site.set(1, path, "tagging", TAGS % b"newer"))
+            if wanted:
+                must(nodes.set(1, path, change, b"<LegalHold><Status>OFF</Status></LegalHold>"))
+            else:
+                must(nodes.delete(1, path, tagging=""))
+            until("the data", lambda: site.get(1, path).etag == nodes.get(1, path).etag)
+            assert tag(site, path) == wanted
+
+
+@fixed_by("locks-guard-removals", **ONE)
+def test_lock_that_arrives_again_without_a_time_only_tightens(nodes: Nodes) -> None:
+    hold, date = "x-amz-object-lock-legal-hold", "x-amz-object-lock-retain-until-date"
+    names = (f"x-minio-source-replication-{kind}-timestamp" for kind in ("legalhold", "retention"))
+    times = dict.fromkeys(names, "2090-01-01T00:00:00Z")
+    for parts in False, True:
+        path, version = nodes.bucket(locked=True) + "/key", str(UUID(int=1, version=4))
+        for status, year, at, wanted in (
+            ("OFF", 2092, {}, ("OFF", "2092")),
+            ("ON", 2093, {}, ("ON", "2093")),
+            ("OFF", 2091, {}, ("ON", "2093")),
+            ("OFF", 2091, times, ("OFF", "2091")),
+        ):
+            lock = {hold: status, date: f"{year}-01-01T00:00:00Z"}
+            lock["x-amz-object-lock-mode"] = "GOVERNANCE"
+            send_again(nodes, path, version, parts, lock | at)
+            found = nodes.get(1, path).headers
+            assert (found[hold], found[date][:4]) == wanted, (parts, status, year)

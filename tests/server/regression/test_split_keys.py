@@ -418,3 +418,43 @@ def test_hold_of_a_resent_replica_counts_although_its_data_goes_to_another_pool(
     assert not unprotected()
     decommission(nodes)
     assert not unprotected()
+
+
+@fixed_by(
+    "locks-guard-removals",
+    **NEW | {"environment": NO_SCANNER | {"MINIO_KMS_SECRET_KEY": f"key:{'A' * 43}="}},
+)
+def test_encrypted_replica_that_arrives_again_in_another_pool_has_its_tags_and_moves(
+    nodes: Nodes,
+) -> None:
+    """The second pool leaves. Each write of the version has its own ETag and sealed key."""
+    replica = {
+        "x-amz-replication-status": "REPLICA",
+        "x-minio-source-replication-request": "true",
+        "x-minio-source-mtime": "2020-01-01T00:00:00Z",
+        "x-amz-server-side-encryption": "AES256",
+    }
+    versions = {}
+    for bucket in nodes.bucket(versioned=True), nodes.bucket(locked=True):
+        for pool in 1, 2:
+            key = f"{bucket}/key{pool}"
+            query = versions[key] = {"versionId": split(nodes, key, pool, **replica)[0]}
+            must(nodes.request(1, "PUT", key, query, replica | {"x-amz-tagging": "a=new"}, b"old"))
+    held = f"{bucket}/key2"
+    must(nodes.set(1, held, "legal-hold", LEGAL_HOLD, **versions[held]))
+
+    def check() -> None:
+        for key, query in versions.items():
+            assert nodes.get(1, key, tagging="", **query).one("Value") == "new", key
+            assert nodes.get(1, key, **query).body == b"old", key
+        assert nodes.get(1, held, **versions[held]).headers["x-amz-object-lock-legal-hold"] == "ON"
+
+    def second_pool() -> Any:
+        return json.loads(must(nodes.get(1, f"{ADMIN}/pools/list")).body)[1]
+
+    check()
+    pool = {"pool": second_pool()["cmdline"]}
+    must(nodes.request(1, "POST", f"{ADMIN}/pools/decommission", pool))
+    assert eventually(lambda: second_pool()["decommissionInfo"]["complete"], 90)
+    assert [holders(nodes, key) for key in versions] == [[1]] * len(versions)
+    check()

@@ -12,6 +12,8 @@ from typing import Any
 import pytest
 import requests
 
+from tests.server.regression.test_batch_jobs import copying, start_as
+from tests.server.regression.test_batch_jobs import status as job_status
 from tests.server.regression.test_integrity_lifecycle import (
     EXPIRE,
     EXPIRE_NONCURRENT,
@@ -238,3 +240,25 @@ def test_event_of_an_encrypted_form_upload_has_the_etag_of_the_response(nodes: N
     sent = requests.post(form["url"], form["fields"], files={"file": b"x"}, timeout=30)
     until("the event", lambda: receiver.events)
     assert f'"{receiver.events[0]["Records"][0]["s3"]["object"]["eTag"]}"' == sent.headers["ETag"]
+
+
+@fixed_by("tier-follows-version", **NEW)
+def test_deleted_key_that_waits_for_its_tier_is_neither_listed_nor_pushed(
+    nodes: Nodes, second: Server
+) -> None:
+    """The tier rejects the cleanup, so the records of the deleted versions stay on the drive."""
+    bucket, target = nodes.bucket(versioned=True), nodes.bucket(versioned=True)
+    add_cold_tier(nodes, bucket, second)
+    deleted = {key: put_tiered(nodes, f"{bucket}/{key}", **LONG_AGO) for key in "abd"}
+    second.mc("rb", "--force", "s3/" + nodes.list(1, bucket).one("StorageClass").lower())
+    must(nodes.delete(1, bucket, lifecycle=""))
+    for key, version in deleted.items():
+        must(nodes.delete(1, f"{bucket}/{key}", versionId=version))
+    kept = must(nodes.put(1, f"{bucket}/c", b"x")).version
+    assert entries(nodes, bucket, "Key") == ["c"]
+    assert nodes.get(1, bucket, versions="", **{"max-keys": "1"}).all("Key") == ["c"]
+    job = start_as(nodes, ROOT_USER, "replicate", **copying(nodes.url(1), "target", bucket, target))
+    until("the push", lambda: job_status(nodes, job).get("complete"))
+    assert entries(nodes, target, "Key") == ["c"]
+    must(nodes.delete(1, f"{bucket}/c", versionId=kept))
+    assert nodes.delete(1, bucket).status == 409  # Nothing else names the tier's objects.

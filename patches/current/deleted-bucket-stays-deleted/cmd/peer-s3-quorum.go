@@ -176,7 +176,7 @@ func (z *erasureServerPools) closeEmptyBucket(ctx context.Context, bucket string
 	}
 	time.Sleep(250 * time.Millisecond) // For commits that have begun.
 	results := make(chan itemOrErr[ObjectInfo])
-	if err := z.Walk(ctx, bucket, "", results, WalkOptions{Limit: 1}); err != nil {
+	if err := z.Walk(ctx, bucket, "", results, WalkOptions{Limit: 1, FreeVersions: true}); err != nil {
 		return err
 	}
 	if result, found := <-results; found {

@@ -13,6 +13,7 @@ import (
 
 	objectlock "github.com/minio/minio/internal/bucket/object/lock"
 	"github.com/minio/minio/internal/bucket/replication"
+	"github.com/minio/minio/internal/crypto"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
 	"github.com/minio/pkg/v3/sync/errgroup"
@@ -152,21 +153,32 @@ func checkReplacement(ctx context.Context, bucket, object, versionID string, met
 		return err
 	}
 	store := newObjectLayerFn()
-	if opts.DataMovement || store == nil || !mayHaveLocks(bucket) {
+	if opts.DataMovement || store == nil {
+		return nil
+	}
+	defer dropFirstTagStamp(meta, opts.MTime)
+	z, _ := store.(*erasureServerPools)
+	pools, locks := z != nil && !z.SinglePool(), mayHaveLocks(bucket)
+	_, encrypted := crypto.IsEncrypted(meta)
+	if !locks && (!isReplicaWrite(meta) || opts.MTime.IsZero() || !pools && !encrypted) {
 		return nil
 	}
 	version, err := store.GetObjectInfo(ctx, bucket, decodeDirObject(object), ObjectOptions{VersionID: cmp.Or(versionID, nullVersionID), NoLock: true})
 	switch {
-	case isErrObjectNotFound(err) || isErrVersionNotFound(err) || isErrMethodNotAllowed(err):
+	case isErrObjectNotFound(err) || isErrVersionNotFound(err) || isErrMethodNotAllowed(err) || err != nil && !locks:
 		return nil
 	case err != nil:
 		return err
+	case locks:
+		err = checkRemoval(version, nil)
 	}
-	err = checkRemoval(version, nil)
 	resent := sameMillisecond(version.ModTime, opts.MTime)
-	if z, pooled := store.(*erasureServerPools); err == nil && resent && pooled && !z.SinglePool() && isReplicaWrite(meta) {
-		// The data may go to another pool. Reads and moves can then prefer the stored copy, so it needs the new lock, too.
-		return updateResentReplica(ctx, store, version, meta, opts)
+	if err == nil && resent && isReplicaWrite(meta) {
+		keepNewerTags(meta, version)
+		if pools {
+			// The data may go to another pool. Reads and moves can then prefer the stored copy, so it needs the new tags and lock, too.
+			return updateResentReplica(ctx, store, version, meta, opts)
+		}
 	}
 	if err == nil || !resent {
 		return err
@@ -182,7 +194,8 @@ func checkReplacement(ctx context.Context, bucket, object, versionID string, met
 // updateResentReplica takes the tags, retention and legal hold of a version that arrives again.
 // A source sends the data with each such change if the ETags differ, as those of encrypted objects can.
 func updateResentReplica(ctx context.Context, store ObjectLayer, version ObjectInfo, meta map[string]string, opts ObjectOptions) error {
-	// A multipart upload has the times of its lock in meta. A value without a time counts as the latest.
+	// A multipart upload has its times in meta. A value without a time counts as the latest, unless it weakens a lock.
+	dated := func(sent time.Time, name string) bool { return !sent.IsZero() || !stampOf(meta, name).IsZero() }
 	at := func(sent time.Time, name string) time.Time {
 		return cmp.Or(sent, stampOf(meta, name), stampOf(version.UserDefined, name), version.ModTime)
 	}
@@ -191,7 +204,12 @@ func updateResentReplica(ctx context.Context, store ObjectLayer, version ObjectI
 		hold: objectlock.GetObjectLegalHoldMeta(meta).Status, holdAt: at(opts.ReplicationSourceLegalholdTimestamp, ObjectLockLegalHoldTimestamp),
 		retention: objectlock.GetObjectRetentionMeta(meta), governed: !opts.LiftsGovernance,
 	}
-	if update.retention.Mode.Valid() { // Only then has the handler checked the permission.
+	if update.hold == objectlock.LegalHoldOff && !dated(opts.ReplicationSourceLegalholdTimestamp, ObjectLockLegalHoldTimestamp) {
+		update.hold = ""
+	}
+	shortens := update.retention.RetainUntilDate.Before(objectlock.GetObjectRetentionMeta(version.UserDefined).RetainUntilDate.Time)
+	// Only with a mode has the handler checked the permission.
+	if update.retention.Mode.Valid() && (!shortens || dated(opts.ReplicationSourceRetentionTimestamp, ObjectLockRetentionTimestamp)) {
 		update.retentionAt = at(opts.ReplicationSourceRetentionTimestamp, ObjectLockRetentionTimestamp)
 	}
 	_, err := store.PutObjectMetadata(ctx, version.Bucket, version.Name, ObjectOptions{

@@ -9,8 +9,10 @@ package cmd
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/minio/madmin-go/v3"
@@ -28,6 +30,37 @@ func statForProxy(ctx context.Context, target *TargetClient, key string, opts mi
 		info, err = target.StatObject(ctx, target.Bucket, key, opts)
 	}
 	return info, partErr, err
+}
+
+type responseHeaderKey struct{}
+
+// headerReporter gives a request's caller the headers of the response, because the client library drops those about parts.
+type headerReporter struct{ http.RoundTripper }
+
+func (t headerReporter) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := cmp.Or(t.RoundTripper, http.DefaultTransport).RoundTrip(r)
+	if header, wanted := r.Context().Value(responseHeaderKey{}).(*http.Header); wanted && err == nil {
+		*header = response.Header
+	}
+	return response, err
+}
+
+// placeProxiedPart gives a version its whole size, and a list of parts from which the handlers derive
+// the target's range and count. Only the requested part has its true number and size.
+func placeProxiedPart(version *ObjectInfo, opts ObjectOptions, header http.Header) {
+	if opts.PartNumber == 0 || opts.PartByPosition {
+		return
+	}
+	var first, last, size int64
+	if _, err := fmt.Sscanf(header.Get(xhttp.ContentRange), "bytes %d-%d/%d", &first, &last, &size); err != nil || first < 0 || last < first || size <= last {
+		return
+	}
+	parts := slices.DeleteFunc([]ObjectPartInfo{{Size: first}, {Number: opts.PartNumber, Size: last - first + 1}, {Size: size - last - 1}},
+		func(part ObjectPartInfo) bool { return part.Size == 0 })
+	if count, _ := strconv.Atoi(header.Get(xhttp.AmzMpPartsCount)); count > len(parts) && count <= globalMaxPartID {
+		parts = append(parts, make([]ObjectPartInfo, count-len(parts))...)
+	}
+	version.Size, version.Parts = size, parts
 }
 
 // copyProxiedHeader spells a header as stored metadata does, so that a lock is hidden from those who may not read it.

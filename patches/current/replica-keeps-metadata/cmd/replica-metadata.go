@@ -42,17 +42,36 @@ func advanceStamp(meta map[string]string, name string, written time.Time) {
 	setStamp(meta, name, next)
 }
 
-// keepLockStamps gives a new replica the source's times of its retention and legal hold. They order
+// keepSourceStamps gives a new replica the source's times of its tags, retention and legal hold. They order
 // later changes, and a multipart upload has them only at its start.
-func keepLockStamps(meta map[string]string, opts ObjectOptions) {
+func keepSourceStamps(meta map[string]string, opts ObjectOptions) {
 	if !isReplicaWrite(meta) {
 		return
+	}
+	if at := opts.ReplicationSourceTaggingTimestamp; !at.IsZero() {
+		setStamp(meta, TaggingTimestamp, at)
 	}
 	if at := opts.ReplicationSourceRetentionTimestamp; !at.IsZero() {
 		setStamp(meta, ObjectLockRetentionTimestamp, at)
 	}
 	if at := opts.ReplicationSourceLegalholdTimestamp; !at.IsZero() {
 		setStamp(meta, ObjectLockLegalHoldTimestamp, at)
+	}
+}
+
+// dropFirstTagStamp leaves a replica whose tags have never changed without a time for them, like its source.
+func dropFirstTagStamp(meta map[string]string, written time.Time) {
+	if isReplicaWrite(meta) && !written.IsZero() && stampOf(meta, TaggingTimestamp).Equal(written) {
+		delete(meta, ReservedMetadataPrefixLower+TaggingTimestamp)
+	}
+}
+
+// keepNewerTags gives a replica that arrives again the stored tags, if they have changed after its own.
+func keepNewerTags(meta map[string]string, stored ObjectInfo) {
+	sent, changed := stampOf(meta, TaggingTimestamp), stampOf(stored.UserDefined, TaggingTimestamp)
+	if !sent.IsZero() && sent.Before(changed) {
+		meta[xhttp.AmzObjectTagging] = stored.UserTags
+		setStamp(meta, TaggingTimestamp, changed)
 	}
 }
 

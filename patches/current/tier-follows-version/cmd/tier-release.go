@@ -19,7 +19,7 @@ func rankVersions(versions []FileInfo) {
 }
 
 // listedVersions leaves out free versions, which look like delete markers. A key that has nothing
-// else stays listed, because it keeps its bucket from being deleted.
+// else keeps them here, because they keep its bucket from being deleted.
 func (e *metaCacheEntry) listedVersions(bucket string) (FileInfoVersions, error) {
 	all, err := e.fileInfoVersions(bucket)
 	// NumVersions does not count free versions.

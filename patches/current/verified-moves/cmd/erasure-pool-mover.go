@@ -42,11 +42,28 @@ func (other storedVersion) replaces(source storedVersion) bool {
 	if other.Deleted || source.Deleted {
 		return other.Deleted == source.Deleted
 	}
+	if other.set.poolIndex < source.set.poolIndex && other.isResent(source) {
+		return true // Clients see and change only this copy.
+	}
 	if etag := extractETag(source.Metadata); other.Size != source.Size || etag != "" && etag != extractETag(other.Metadata) {
 		return false
 	}
 	// Of two equal copies, clients see and change the one in the first pool.
 	return other.set.poolIndex < source.set.poolIndex || other.protection() == source.protection()
+}
+
+// isResent says whether two copies of one ID and time are separate writes of a replica. Those of an
+// encrypted version differ in their sealed keys and ETags, which a move keeps.
+func (other storedVersion) isResent(source storedVersion) bool {
+	kept, old := other.protection(), source.protection()
+	later := func(name string) bool { return stampOf(other.Metadata, name).After(stampOf(source.Metadata, name)) }
+	// Earlier builds gave a new lock to only one of the copies.
+	if checkRemoval(ObjectInfo{UserDefined: source.Metadata}, nil) != nil && (kept.hold != old.hold && !later(ObjectLockLegalHoldTimestamp) ||
+		(kept.mode != old.mode || kept.until != old.until) && !later(ObjectLockRetentionTimestamp)) {
+		return false
+	}
+	return (isReplicaWrite(other.Metadata) || isReplicaWrite(source.Metadata)) && kept.sealedKey != old.sealedKey &&
+		logicalSizeOf(other.Size, other.Parts) == logicalSizeOf(source.Size, source.Parts)
 }
 
 // movingVersion is a version in the source, with its replacement in another pool if there is one.
