@@ -18,6 +18,9 @@ security_fixes:
     server - a request that began before a revocation no longer makes credentials. A node that has missed a change no longer replaces an access
     key, or keeps an old state of its user. A starting node serves no user's metrics before it has loaded the groups.
   - >-
+    server - an admin request that changes policies or settings gets 403 if its caller loses the secret key or the permission before the body
+    arrives. Concurrent sessions of one user with different groups no longer get each other's policies.
+  - >-
     server - a copy no longer reveals tags, and a listing no longer a retention or legal hold, to users who may not read them.
   - >-
     server - forms and archives refuse an encryption that they would not apply. A signing key works only for requests of its own day.
@@ -43,7 +46,7 @@ breaking_changes:
     your own policies, or copy with the tagging directive ``REPLACE``.
   - >-
     server - a Deny of ``s3:PutObjectTagging`` in an IAM policy also refuses uploads with tags. A Deny of ``*`` on ``sts:DurationSeconds`` also
-    binds AssumeRole, LDAP logins and the console. Narrow such statements if you did not mean that.
+    binds AssumeRole, the console, and LDAP, certificate and plugin logins. Narrow such statements if you did not mean that.
   - >-
     server - removing a member or a group needs ``admin:RemoveUserFromGroup``. A Deny of one permission that attaches policies refuses all ways
     to attach them. Check the policies of your administrators.

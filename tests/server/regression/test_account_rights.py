@@ -5,13 +5,19 @@
 
 from __future__ import annotations
 
+import hashlib
 import io
+import itertools
 import json
+import socket
 import zipfile
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
+from botocore.auth import SigV4Auth
+from botocore.awsrequest import AWSRequest
+from botocore.credentials import Credentials
 from minio.crypto import encrypt
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.crypto import decrypt
@@ -254,6 +260,55 @@ def test_import_that_began_before_a_new_secret_makes_no_credentials(nodes: Nodes
     entries["second"] = entries["importer"]
     result = imported(nodes, "users", entries, ("importer", change["secretKey"]))
     assert set(result["added"]["users"]) == set(entries)
+
+
+def held_back(nodes: Nodes, name: str, call: str, body: bytes, digest: str) -> socket.socket:
+    """Send the headers of an admin request, and wait until the server asks for the body."""
+    method, route = call.split()
+    headers = {"Host": nodes.address(1), "Content-Type": "application/octet-stream"}
+    headers["X-Amz-Content-SHA256"] = digest
+    request = AWSRequest(method, f"{nodes.url(1)}{ADMIN}/{route}", headers)
+    SigV4Auth(Credentials(name, SECRET), "s3", nodes.endpoint(1).region).add_auth(request)
+    lines = [f"{method} {ADMIN}/{route} HTTP/1.1", f"Content-Length: {len(body)}"]
+    lines += [f"{header}: {value}" for header, value in request.headers.items()]
+    host, port = nodes.address(1).split(":")
+    connection = socket.create_connection((host, int(port)), 30)
+    connection.sendall("\r\n".join([*lines, "Expect: 100-continue", "", ""]).encode())
+    until("the server's question", lambda: b" 100 " in connection.recv(100))
+    return connection
+
+
+@fixed_by("settings-lock", **ONE)
+def test_admin_request_needs_its_secret_and_permission_when_its_body_arrives(nodes: Nodes) -> None:
+    user(nodes, "app")
+    with zipfile.ZipFile(backup := io.BytesIO(), "w") as archive:
+        archive.writestr("iam-assets/policies.json", "{}")
+    attachment = json.dumps({"policies": ["consoleAdmin"], "user": "app"}).encode()
+    calls = {
+        "POST idp/builtin/policy/attach": encrypt(attachment, SECRET),
+        "PUT add-canned-policy?name=late": json.dumps(NOTHING).encode(),
+        "PUT update-group-members": b'{"group": "team", "members": ["app"]}',
+        "PUT set-config-kv": encrypt(b"scanner speed=slow", SECRET),
+        "PUT import-iam-v2": backup.getvalue(),
+    }
+    secret = {"secretKey": "the-next-secret", "status": "enabled"}
+    wrong = []
+    for signed, loss in itertools.product((True, False), ("secret", "permission", "")):
+        user(nodes, "caller", may("admin:*"))
+        attach(nodes, "", "app")
+        pending = {}
+        for call, body in calls.items():
+            digest = hashlib.sha256(body).hexdigest() if signed else "UNSIGNED-PAYLOAD"
+            pending[call] = held_back(nodes, "caller", call, body, digest)
+        if loss == "secret":
+            must(admin(nodes, "PUT", "add-user", secret, sealed=True, accessKey="caller"))
+        elif loss:
+            attach(nodes, "", "caller")
+        for call, connection in pending.items():
+            connection.sendall(calls[call])
+            if (status := receive(connection).status) != (403 if loss else 200):
+                wrong.append(f"{call}, {signed=}, {loss=}: {status}")
+    assert not wrong, "\n".join(wrong)
 
 
 @fixed_by("SN-2026-017", **ONE)

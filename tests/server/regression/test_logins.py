@@ -33,6 +33,7 @@ from tests.server.regression.names import ONE_SERVER, admin
 from tests.server.regression.test_account_rights import imported
 from tests.server.regression.test_integrity_accounts import ADMIN, SECRET, add_user, attach
 from tests.server.regression.test_integrity_keycloak import Keycloak, keycloak  # noqa: F401
+from tests.server.regression.test_numbers import identity_plugin
 from tests.server.regression.test_policies import add_policy, document
 from tests.support.integrity import fixed_by
 from tests.support.ldap import GROUPS, PEOPLE, Directory
@@ -396,17 +397,37 @@ def test_certificate_counts_only_if_the_client_has_its_key(nodes: Nodes) -> None
     with Nodes(folder, environment={"MINIO_IDENTITY_TLS_ENABLE": "on"}, **layout) as server:
         until("the accounts", lambda: admin(server, "GET", "list-canned-policies").status == 200)
 
-        def status(*chain: str) -> int:
+        def status(*chain: str, seconds: int = 3600) -> int:
             file, context = folder / "chain.pem", ssl._create_unverified_context()
             file.write_text("".join((folder / f"{name}.crt").read_text() for name in chain))
             context.load_cert_chain(file, folder / f"{chain[0]}.key")
             client = http.client.HTTPSConnection(server.address(1), timeout=30, context=context)
             with contextlib.closing(client):
-                client.request("POST", "/?Action=AssumeRoleWithCertificate&Version=2011-06-15")
+                login = "/?Action=AssumeRoleWithCertificate&Version=2011-06-15"
+                client.request("POST", f"{login}&DurationSeconds={seconds}")
                 return client.getresponse().status
 
         found = status("readonly"), status("readonly", "ca"), status("own", "readonly")
-    assert found == (200, 200, 400)
+        long = {"NumericGreaterThan": {"sts:DurationSeconds": 1000}}
+        deny = {"Effect": "Deny", "Action": "*", "Condition": long}
+        must(add_policy(server, "readonly", document(deny)))
+        lifetimes = [status("readonly", seconds=each) for each in (1000, 1001)]
+    assert (found, lifetimes) == ((200, 200, 400), [200, 403])
+
+
+@fixed_by("conditions-see-used-values", **ONE)
+def test_deny_of_a_long_lifetime_binds_a_login_through_the_plugin(nodes: Nodes) -> None:
+    long = {"NumericGreaterThan": {"sts:DurationSeconds": 1000}}
+    must(add_policy(nodes, "short", document({"Effect": "Deny", "Action": "*", "Condition": long})))
+    login = {"Action": "AssumeRoleWithCustomToken", "Version": "2011-06-15", "Token": "t"}
+    login["RoleArn"] = "arn:minio:iam:::role/idmp-test"
+    with identity_plugin() as url:
+        restart(nodes, "PLUGIN", {"url": url, "role_policy": "short", "role_id": "test"})
+        found = [
+            nodes.request(1, "POST", "/", login | asked, keys=None).status
+            for asked in ({"DurationSeconds": "1000"}, {"DurationSeconds": "1001"}, {})
+        ]
+    assert found == [200, 403, 403]
 
 
 @fixed_by("unreadable-accounts", **ONE)

@@ -315,3 +315,16 @@ ODD_NAMES = dict.fromkeys(("MINIO_CERT_PASSWD", "MINIO_IAM_OPA_AUTHTOKEN"), "not
 def test_server_information_lacks_the_password_of_the_tls_key(nodes: Nodes) -> None:
     report = must(nodes.request(1, "GET", f"{ADMIN}/info")).body
     assert b"MINIO_CERT_PASSWD" in report and b"not-for-reports" not in report
+
+
+# The targets are off, so nothing is sent.
+HOOKS = {
+    "MINIO_NOTIFY_WEBHOOK_ENDPOINT_CHAT": "http://127.0.0.1:9/services/not-for-reports",
+    "MINIO_AUDIT_WEBHOOK_ENDPOINT": "http://user:not-for-reports@127.0.0.1:9?code=not-for-reports",
+}
+
+
+@fixed_by("redact-secrets", fails_on="2.0.0", count=1, standalone=["drive"], environment=HOOKS)
+def test_server_information_lacks_the_path_of_a_webhook(nodes: Nodes) -> None:
+    report = must(nodes.request(1, "GET", f"{ADMIN}/info")).body
+    assert report.count(b"127.0.0.1:9") >= 2 and b"not-for-reports" not in report

@@ -17,7 +17,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from tests.server.regression.names import admin
+from tests.server.regression.names import admin, contents
 from tests.server.regression.test_admin_scope import QUOTA, account, allow, imported
 from tests.server.regression.test_integrity_accounts import ADMIN, SECRET, add_user
 from tests.server.regression.test_policies import ARN, document
@@ -224,6 +224,26 @@ def test_no_other_site_changes_the_keys_of_root(nodes: Nodes) -> None:
         add_user(site, "of-root")
         site.mc(1, "admin", "user", "disable", "s3", "of-root")
         assert wrong([nodes], logins("of-root"), {}) == []
+
+
+@fixed_by("revocations-stay", **ONE)
+def test_no_other_site_changes_a_key_of_root_that_a_node_has_missed(nodes: Nodes) -> None:
+    with linked(nodes) as site:
+        add_user(nodes, "app")
+        for change in ("crSvcAccUpdate", "crSvcAccDelete"):
+            key = {"accessKey": change, "secretKey": SECRET}
+            must(admin(nodes, "PUT", "add-service-account", key, sealed=True))
+            files = nodes.directory.glob(f"**/service-accounts/{change}/identity.json/xl.meta")
+            of_root = {file: file.read_bytes() for file in files}
+            assert len(of_root) == 2
+            must(admin(nodes, "DELETE", "delete-service-account", accessKey=change), 204)
+            must(admin(nodes, "PUT", "add-service-account", key | {"targetUser": "app"}, sealed=True))  # fmt: skip
+            for file, content in of_root.items():
+                file.write_bytes(content)
+            item = {"serviceAccountChange": {change: key | {"secretKey": "another-secret-key"}}}
+            item |= {"type": "service-account", "updatedAt": later(0)}
+            sites(nodes, "PUT", "peer/iam-item", item, keys=link_keys(site))
+            assert contents(of_root) == of_root, change
 
 
 @fixed_by("guarded-speed-tests", **ONE)

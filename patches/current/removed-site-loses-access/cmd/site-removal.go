@@ -36,6 +36,24 @@ func forgetLinkSecret(changed string) {
 	}
 }
 
+// load caches the secret that it reads, unless a renewal may have overtaken the read.
+func (s *siteReplicatorCred) load(read func() (string, error)) (string, error) {
+	s.RLock()
+	changes := s.changes
+	s.RUnlock()
+	secret, err := read()
+	if err != nil {
+		return "", err
+	}
+	s.Lock()
+	defer s.Unlock()
+	if s.changes == changes {
+		s.secretKey = secret
+		s.changes++
+	}
+	return secret, nil
+}
+
 func hasStaleLinkSecret(target madmin.BucketTarget) bool {
 	if target.Credentials == nil || target.Credentials.AccessKey != siteReplicatorSvcAcc {
 		return false

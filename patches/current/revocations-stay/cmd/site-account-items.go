@@ -58,7 +58,9 @@ func admitItem(ctx context.Context, item *madmin.SRIAMItem) (context.Context, bo
 		return ctx, false, err
 	}
 	ours, err := iamOS.readAccount(ctx, ledger, files[0])
-	if err != nil && err != errAccountUnshared {
+	if err == errAccountUnshared { // A key or token of root that is not in this node's memory.
+		return ctx, false, nil
+	} else if err != nil {
 		return ctx, false, err
 	}
 	return context.WithValue(ctx, changeTimeKey{}, item.UpdatedAt), ledger.admits(item, files[0], ours), nil

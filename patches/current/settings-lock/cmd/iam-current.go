@@ -37,6 +37,24 @@ func (sys *IAMSys) checkCaller(ctx context.Context) error {
 	return nil
 }
 
+// awaitDocument reads the small body of an admin request before its permission is checked, and then checks its
+// credentials again. Otherwise, a caller could hold back the body until it has lost either.
+func awaitDocument(ctx context.Context, r *http.Request, signed auth.Credentials) APIErrorCode {
+	if r.ContentLength == 0 || signed.AccessKey == globalActiveCred.AccessKey || readsToEnd(r) {
+		return ErrNone
+	}
+	if _, read := r.Body.(comparedBody); !read && r.ContentLength <= smallBody.bytes {
+		if code := compareBody(ctx, r, r.Body); code != ErrNone {
+			return code
+		}
+	}
+	now, _, code := checkKeyValid(r, signed.AccessKey)
+	if code == ErrNone && now.SecretKey != signed.SecretKey {
+		return ErrAccessDenied
+	}
+	return code
+}
+
 // lockNewKey keeps the parent from being removed, and brings a key of this name into memory if the drives have one.
 // The key's lock is not that of an account, which another request may hold as that of its parent.
 func (sys *IAMSys) lockNewKey(ctx context.Context, parent, key string) (unlock func(), err error) {

@@ -8,12 +8,15 @@ import (
 	"errors"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/minio/madmin-go/v3"
 	"github.com/minio/minio/internal/grid"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
+	"github.com/puzpuzpuz/xsync/v3"
 )
 
 const secretOfTests = "a-secret-of-these-tests"
@@ -178,5 +181,47 @@ func TestChangeOfTagsIsAuthorizedAgainUnderTheLock(t *testing.T) {
 	}
 	if _, err := api.DeleteObjectTags(ctx, "bucket", "key", opts); err == nil {
 		t.Error("the tags were removed")
+	}
+}
+
+// slowMappings calls `wait` in place of each read of a policy mapping.
+type slowMappings struct {
+	IAMStorageAPI
+	wait func()
+}
+
+func (s slowMappings) loadMappedPolicy(context.Context, string, IAMUserType, bool, *xsync.MapOf[string, MappedPolicy]) error {
+	s.wait()
+	return errNoSuchPolicy
+}
+
+func TestSessionsWithOtherGroupsShareNoPolicies(t *testing.T) {
+	store := accountsOfOneNode(t).store
+	for _, name := range []string{"readwrite", "readonly"} {
+		_, err := store.AddUsersToGroup(t.Context(), name, nil)
+		succeeds(t, err)
+		_, err = store.PolicyDBSet(t.Context(), name, name, regUser, true)
+		succeeds(t, err)
+	}
+	var began atomic.Bool
+	var second []string
+	done := make(chan struct{})
+	store.IAMStorageAPI = slowMappings{store.IAMStorageAPI, func() {
+		if began.Swap(true) {
+			return
+		}
+		go func() {
+			defer close(done)
+			second, _ = store.PolicyDBGet("external", "readonly")
+		}()
+		select {
+		case <-done:
+		case <-time.After(time.Second):
+		}
+	}}
+	_, err := store.PolicyDBGet("external", "readwrite")
+	succeeds(t, err)
+	if <-done; strings.Join(second, ",") != "readonly" {
+		t.Errorf("the second session has %v", second)
 	}
 }

@@ -30,6 +30,9 @@ var (
 	// The name of a target may follow that of the setting.
 	secretVariable = regexp.MustCompile(`(?i)PASSWORD|PASSWD|KEY$|_(ROOT_USER|TOKEN|AUTHTOKEN|SECRET|LICENSE|DSN_STRING|CONNECTION_STRING|API_KEY|ACCESS_KEY)(_|$)`)
 
+	// The path and query of a webhook's URL are often its only secret.
+	webhookPath = regexp.MustCompile(`^([^/]*//[^/?]*[/?]).+`)
+
 	// A password can have a slash or an at sign if the URL is malformed. Errors quote such URLs.
 	userinfo = regexp.MustCompile(`://(?:[^\s/"@:\[]*:[^\s"]*|[^\s/"]+)@`)
 	hostPort = regexp.MustCompile(`^://[^:@]*:\d+[/?][^,]*$`)
@@ -170,6 +173,9 @@ func Map[V any](values map[string]V) map[string]V {
 func Variable(name, value string) string {
 	if secretVariable.MatchString(name) {
 		return "*** EXISTS, REDACTED ***"
+	}
+	if strings.Contains(name, "_WEBHOOK_ENDPOINT") {
+		return webhookPath.ReplaceAllString(Text(value), "${1}"+Mask)
 	}
 	return Text(value)
 }
