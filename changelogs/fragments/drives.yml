@@ -10,6 +10,10 @@ security_fixes:
 bugfixes:
   - >-
     server - a commit or an undo that outlasts its request no longer overwrites a later write on that drive.
+    Nor does the upload of a node that was paused until its lock expired.
+  - >-
+    server - the delete of an object in the format of 2020 (``xl.json``) no longer removes the keys below it, and those are listed.
+    With versioning, it adds a delete marker instead of removing the object.
   - >-
     server - a read no longer combines the shards of two writes that state the same time. A heal unites writes of the same content.
   - >-

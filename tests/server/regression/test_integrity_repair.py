@@ -135,6 +135,21 @@ def test_writes_that_a_node_missed_are_healed_even_if_the_repair_queue_overflows
 
 
 @pytest.mark.nightly
+@fixed_by("repair-journal", passes_unpatched=True, environment={"_MINIO_REPAIR_LIMIT": "50"})
+def test_comparison_of_the_drives_gets_past_unreadable_directories(nodes: Nodes) -> None:
+    bucket, rule = nodes.bucket(), "getdents64:error=EIO"
+    must(nodes.put(1, f"{bucket}/folder/key", b"x"))
+    miss_changes(nodes, bucket, 30)
+    with (
+        injected(nodes, 2, rule, nodes.file(2, f"{bucket}/folder")),
+        injected(nodes, 3, rule, nodes.file(3, bucket)),
+    ):
+        nodes.start(1, wait=False)
+        assert eventually(lambda: all(nodes.pending(node) == 0 for node in nodes.all), PROMISE)
+        assert differing(nodes, bucket) == []
+
+
+@pytest.mark.nightly
 @fixed_by("repair-journal", own=True)
 def test_hot_swapped_drive_lets_the_cluster_start_with_one_node_down(
     nodes: Nodes,

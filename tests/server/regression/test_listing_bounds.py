@@ -188,6 +188,8 @@ def test_read_error_of_a_drive_does_not_shorten_a_listing(nodes: Nodes) -> None:
         ("", "d/e", "getdents64:error=ENOMEM"),
         ("", "d/e/x/xl.meta", "read:error=EIO"),
         ("d/", "d", "getdents64:error=EIO"),
+        ("", "d/e", "getdents64:error=EIO"),
+        ("", "d/e", "getdents64:error=EACCES"),
     )
     statuses = []
     for prefix, path, rule in faults:
@@ -198,7 +200,34 @@ def test_read_error_of_a_drive_does_not_shorten_a_listing(nodes: Nodes) -> None:
                 assert listed == [key for key in keys if key.startswith(prefix)]
             with injected(nodes, 3, rule, nodes.file(3, f"{bucket}/{path}")):
                 statuses += [nodes.list(node, bucket, prefix=prefix).status for node in (1, 2)]
-    assert statuses == [503] * 6
+    assert statuses == [503] * 2 * len(faults)
+
+
+@fixed_by("listings-by-quorum", fails_on="2.0.0")
+def test_drive_that_cannot_read_a_folder_still_counts_outside_it(nodes: Nodes) -> None:
+    bucket, keys = nodes.bucket(), ["a/x", "b/missed", "b/x", "c/x"]
+    fill(nodes, bucket, [key for key in keys if key != "b/missed"])
+    with missed(nodes, f"{bucket}/b/missed", 3):
+        fill(nodes, bucket, ["b/missed"])
+    rule = "getdents64:error=EIO"
+    with (
+        injected(nodes, 1, rule, nodes.file(1, f"{bucket}/a")),
+        injected(nodes, 2, rule, nodes.file(2, f"{bucket}/b")),
+    ):
+        for size in (1, 1000):
+            assert walk(nodes, bucket, "list-type", size) == keys
+
+
+@fixed_by("listings-by-quorum", fails_on="2.0.0", count=1, standalone=["drive"])
+def test_read_error_of_the_only_drive_fails_a_listing(nodes: Nodes) -> None:
+    bucket, keys, statuses = nodes.bucket(), ["a", "d/x", "z"], []
+    fill(nodes, bucket, keys)
+    for path, rule in (("d/x/xl.meta", "read:error=EIO"), ("d", "getdents64:error=EIO")):
+        with injected(nodes, 1, rule, nodes.directory / "drive1" / bucket.strip("/") / path):
+            statuses.append(nodes.list(1, bucket).status)
+            assert nodes.list(1, bucket, prefix="z").all("Key") == ["z"]
+    assert statuses == [503, 503]
+    assert nodes.list(1, bucket).all("Key") == keys
 
 
 @fixed_by("list-uploads-by-prefix", fails_on="2.0.0")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import json
 import os
 import shutil
 import uuid
@@ -84,6 +85,66 @@ def test_key_inside_a_data_directory_outlives_that_data(nodes: Nodes) -> None:
         lost += [p for p in inner if not nodes.file(3, f"{p}/xl.meta").exists()]
         assert name == "heal" or not nodes.file(3, f"{key}/{data}/part.1").exists()
     assert lost == []
+
+
+def write_as_in_2020(nodes: Nodes, key: str) -> None:
+    """Store PROBE with an xl.json, and with its part beside that."""
+    etag = must(nodes.put(1, key, PROBE)).headers["etag"].strip('"')
+    folder = nodes.directory / "drive1" / key.lstrip("/")
+    (data,) = data_directories(folder)
+    (data / "part.1").rename(folder / "part.1")
+    data.rmdir()
+    (folder / "xl.meta").unlink()
+    erasure = {"algorithm": "klauspost/reedsolomon/vandermonde", "data": 1, "parity": 0}
+    erasure |= {"blockSize": 1 << 20, "index": 1, "distribution": [1]}
+    erasure["checksum"] = [{"name": "part.1", "algorithm": "highwayhash256S"}]
+    meta = {"version": "1.0.1", "format": "xl", "erasure": erasure, "meta": {"etag": etag}}
+    meta["stat"] = {"size": len(PROBE), "modTime": "2020-01-01T00:00:00Z"}
+    meta["parts"] = [{"number": 1, "size": len(PROBE), "actualSize": len(PROBE)}]
+    (folder / "xl.json").write_text(json.dumps(meta))
+
+
+@fixed_by("objects-below-objects", fails_on="2.0.0", count=1, standalone=["drive"], own=True)
+def test_delete_of_an_object_of_2020_removes_nothing_else(nodes: Nodes) -> None:
+    drive = nodes.directory / "drive1"
+    nodes.stop(1)
+    layout = drive / ".minio.sys/format.json"
+    layout.write_text(layout.read_text().replace("SIPMOD+PARITY", "CRCMOD"))
+    nodes.start(1)
+    plain, versioned, below = nodes.bucket(), nodes.bucket(), ["bulk/below", "single/below"]
+    for bucket in (plain, versioned):
+        for name in ("alone", "bulk", "single"):
+            write_as_in_2020(nodes, f"{bucket}/{name}")
+    for name in below:
+        must(nodes.put(1, f"{plain}/{name}", b"x"))
+    listed = nodes.list(1, plain).all("Key")
+    enabled = b"<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"
+    must(nodes.set(1, versioned, "versioning", enabled))
+    for bucket in (plain, versioned):
+        must(nodes.delete(1, f"{bucket}/alone"))
+        must(nodes.delete(1, f"{bucket}/single"))
+        must(nodes.delete_all(1, bucket, [("bulk", "")]))
+
+    top = drive / plain.strip("/")
+    left = {str(path.relative_to(top)) for path in top.glob("*/*")}
+    assert left == set(below) and not (top / "alone").exists()
+    assert listed == sorted(["alone", "bulk", "single", *below])
+    for name in ("bulk", "single"):
+        assert nodes.get(1, f"{versioned}/{name}").status == 404
+        assert nodes.get(1, f"{versioned}/{name}", versionId="null").body == PROBE
+        must(nodes.delete(1, f"{versioned}/{name}", versionId="null"))
+        assert nodes.get(1, f"{versioned}/{name}", versionId="null").status == 404
+
+
+@fixed_by("commit-survives-disconnect", passes_unpatched=True)
+def test_upload_that_holds_its_lock_replaces_an_object_with_a_later_time(nodes: Nodes) -> None:
+    """The drives refuse such a commit at first, since it may come from a paused node."""
+    bucket = nodes.bucket()
+    for size in (0, 1000, 20_000, 300_000):
+        key, body = f"{bucket}/{size}", os.urandom(size)
+        must(nodes.put(1, key, b"newer", x_minio_source_mtime="2026-02-01T00:00:00Z"))
+        must(nodes.put(2, key, body, x_minio_source_mtime="2026-01-01T00:00:00Z"))
+        assert differing(nodes, bucket) == [] and nodes.get(3, key).body == body
 
 
 @fixed_by("sync-before-answer")

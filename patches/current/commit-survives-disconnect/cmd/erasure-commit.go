@@ -5,6 +5,7 @@ package cmd
 
 import (
 	"context"
+	"errors"
 	"regexp"
 	"sync"
 	"time"
@@ -64,4 +65,32 @@ func beginCommit(ctx context.Context) (context.Context, error) {
 		return ctx, context.Canceled
 	}
 	return context.WithoutCancel(ctx), nil
+}
+
+// unlessOvertaken, as the Idx of a commit, asks the drive to refuse it if the key has a newer version.
+// Idx is not stored, and other builds ignore it in a commit.
+const unlessOvertaken = -1
+
+var errCommitOvertaken = errors.New("the key has a newer version")
+
+func isOvertaken(fi FileInfo, stored *xlMetaV2) bool {
+	return fi.Idx == unlessOvertaken && len(stored.versions) > 0 && stored.versions[0].header.ModTime > fi.ModTime.UnixNano()
+}
+
+// commitOnDrive is RenameData for a call that may arrive after its lock has expired, as from a paused node.
+// A newer version can also come from another clock or from replication, so the lock decides.
+func commitOnDrive(ctx context.Context, disk StorageAPI, srcBucket, srcEntry string, fi FileInfo, dstBucket, dstEntry string) (RenameDataResp, error) {
+	if held, ok := ctx.Value(heldLockKey{}).(*heldLock); ok {
+		guarded := fi
+		guarded.Idx = unlessOvertaken
+		resp, err := disk.RenameData(ctx, srcBucket, srcEntry, guarded, dstBucket, dstEntry, RenameOptions{})
+		// Only its text comes back from another node.
+		if err == nil || err.Error() != errCommitOvertaken.Error() {
+			return resp, err
+		}
+		if !held.stillHeld() {
+			return resp, errErasureWriteQuorum
+		}
+	}
+	return disk.RenameData(ctx, srcBucket, srcEntry, fi, dstBucket, dstEntry, RenameOptions{})
 }

@@ -6,10 +6,14 @@
 package cmd
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"sync"
 	"testing"
+	"time"
+
+	"github.com/minio/minio/internal/dsync"
 )
 
 // loneDrive is a local drive with the empty bucket "bucket".
@@ -96,6 +100,41 @@ func TestLateUndoKeepsLaterWrites(t *testing.T) {
 		d.DeleteVersion(t.Context(), "bucket", "key", failed, false, DeleteOptions{UndoWrite: true, OldDataDir: receipt.OldDataDir})
 		if !d.holds(wanted) {
 			t.Errorf("with a later %s, the undo has lost a write", name)
+		}
+	}
+}
+
+// pausedDrive runs pause before a commit arrives.
+type pausedDrive struct {
+	StorageAPI
+	pause func()
+}
+
+func (d pausedDrive) RenameData(ctx context.Context, srcVolume, srcPath string, fi FileInfo, dstVolume, dstPath string, opts RenameOptions) (RenameDataResp, error) {
+	d.pause()
+	return d.StorageAPI.RenameData(ctx, srcVolume, srcPath, fi, dstVolume, dstPath, opts)
+}
+
+func TestCommitAfterItsLockKeepsALaterWrite(t *testing.T) {
+	nobody := &dsync.Dsync{GetLockers: func() ([]dsync.NetLocker, string) { return nil, "" }, Timeouts: dsync.DefaultTimeouts}
+	for _, expired := range []bool{true, false} {
+		d := newLoneDrive(t)
+		paused, later := d.stage(""), d.stage("")
+		later.ModTime = paused.ModTime.Add(time.Minute)
+		held := &heldLock{lock: &distLockInstance{rwMutex: dsync.NewDRWMutex(nobody, "bucket/key")}, confirmed: time.Now().Add(time.Hour)}
+		drive := pausedDrive{d.xlStorageDiskIDCheck, sync.OnceFunc(func() {
+			if _, err := d.commit(later); err != nil {
+				t.Error(err)
+			}
+			if expired {
+				held.confirmed = time.Time{}
+			}
+		})}
+		paused.Metadata = map[string]string{}
+		ctx := context.WithValue(t.Context(), heldLockKey{}, held)
+		_, _, _, err := renameData(ctx, []StorageAPI{drive}, minioMetaTmpBucket, paused.DataDir, []FileInfo{paused}, "bucket", "key", 1)
+		if (err != nil) != expired || d.holds(later) != expired || d.holds(paused) == expired {
+			t.Errorf("lock expired: %v. The commit gives %v, and the drive has the later write: %v", expired, err, d.holds(later))
 		}
 	}
 }

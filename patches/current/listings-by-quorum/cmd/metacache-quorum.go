@@ -40,8 +40,12 @@ func (er *erasureObjects) listByQuorum(ctx context.Context, askDisks string, lat
 	var restartAt string
 	probes := damageProbes
 	raw := opts
+	raw.unreadIsSilent = true
 	raw.agreed = func(entry metaCacheEntry) {
-		if entry.name >= opts.forwardTo {
+		if string(entry.metadata) == unreadKeyMark {
+			// The only drive of a set agrees with itself.
+			raw.partial(metaCacheEntries{entry}, []error{nil})
+		} else if entry.name >= opts.forwardTo {
 			opts.agreed(entry)
 		}
 	}

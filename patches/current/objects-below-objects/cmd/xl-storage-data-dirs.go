@@ -39,6 +39,22 @@ func (s *xlStorage) removeDataDir(base, dir string, immediate bool) error {
 	return forEachDataFile(dir, func(name string) error { return s.moveToTrash(pathJoin(dir, name), false, immediate) })
 }
 
+// namesVersion is true for a delete that must keep the null version, such as a new delete marker.
+func namesVersion(fi FileInfo) bool {
+	return fi.VersionID != "" && fi.VersionID != nullVersionID
+}
+
+// removeLegacyObject removes an object in the format of 2020, whose parts lie beside its xl.json and the keys below it.
+func (s *xlStorage) removeLegacyObject(base, dir string) error {
+	if err := s.deleteFile(base, pathJoin(dir, xlStorageFormatFileV1), true, false); err != nil {
+		return err
+	}
+	// The object is gone, so a part that stays only takes space.
+	forEachDataFile(dir, func(name string) error { return s.moveToTrash(pathJoin(dir, name), false, false) })
+	s.deleteFile(base, retainSlash(dir), false, false)
+	return nil
+}
+
 // placeDataDir moves new data into place. That of a heal can find keys there.
 func placeDataDir(from, to, skipParent string) error {
 	err := renameAll(from, to, skipParent)

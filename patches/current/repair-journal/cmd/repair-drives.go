@@ -354,7 +354,8 @@ func (er *erasureObjects) compare(ctx context.Context, bucket, prefix string, at
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	check := func(errs []error) {
-		if slices.ContainsFunc(errs, isSilence) {
+		// Damage lasts, so the other drives' keys are queued instead of waiting for it.
+		if slices.ContainsFunc(errs, func(err error) bool { return isSilence(err) && !isBaseUnread(err) }) {
 			stop(errRepairWaits)
 		}
 	}
