@@ -21,6 +21,8 @@ bugfixes:
     server - ListBuckets again shows a bucket to a user who may list only the empty prefix and their own folder.
 breaking_changes:
   - >-
+    server - a Deny of uploads with a negated condition on ``s3:ExistingObjectTag`` now refuses every upload. Use ``s3:RequestObjectTag`` for them.
+  - >-
     server - ``aws:groups`` now has the built-in groups, and a Deny of ``UNSIGNED-PAYLOAD`` also binds presigned URLs. Before you update, check
     the policies that use either.
   - >-

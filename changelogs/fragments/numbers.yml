@@ -24,6 +24,7 @@ bugfixes:
   - >-
     backup.yml, retrieve.yml - a stored lifecycle rule with very many days no longer crashes the run.
 breaking_changes:
+  - server - a lifecycle rule with ``ObjectSizeLessThan`` 0 gets 400. Leave that element out.
   - >-
     bucket, apply - lifecycle rules with more than 106750 days are rejected, because other builds and 2.0.0 can apply them at once. Before the
     update, remove such a rule from the manifest and from the bucket, with ``state=absent``.

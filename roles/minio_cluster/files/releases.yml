@@ -234,7 +234,7 @@ catalogue:
                  ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
                  ORACLE1-2027-016, ORACLE1-2027-017, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022,
                  ORACLE1-2027-023, ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
-    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-205]
+    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-205, DATA-214, DATA-215]
 
   - component: server
     distribution: silo
@@ -258,7 +258,7 @@ catalogue:
                  ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
                  ORACLE1-2027-016, ORACLE1-2027-017, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022,
                  ORACLE1-2027-023, ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205, DATA-214, DATA-215]
 
   - component: server
     distribution: silo
@@ -282,7 +282,7 @@ catalogue:
                  ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
                  ORACLE1-2027-016, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022, ORACLE1-2027-023,
                  ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205, DATA-214, DATA-215]
 
   - component: server
     distribution: silo
@@ -304,7 +304,7 @@ catalogue:
         member: silo
     advisories: []
     fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-191, DATA-196, DATA-197, DATA-198, DATA-199,
-                   DATA-201, DATA-204, DATA-205, DATA-209, DATA-210, DATA-212]
+                   DATA-201, DATA-204, DATA-205, DATA-209, DATA-210, DATA-212, DATA-214, DATA-215, DATA-216, DATA-217]
 
   - component: server
     distribution: silo
@@ -326,7 +326,7 @@ catalogue:
         member: silo
     advisories: []
     fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-191, DATA-196, DATA-197, DATA-198, DATA-199,
-                   DATA-201, DATA-204, DATA-205, DATA-206, DATA-209, DATA-210, DATA-212]
+                   DATA-201, DATA-204, DATA-205, DATA-206, DATA-209, DATA-210, DATA-212, DATA-214, DATA-215, DATA-216, DATA-217]
 
   - component: client
     distribution: minio
@@ -1582,6 +1582,36 @@ integrity_faults:
     severity: medium
     title: Removing a version's data removes keys inside its directory
     fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-213
+    severity: high
+    title: Replication replaces a newer object from before versioning
+    fixed_in: []
+    covered_by: []
+  - id: DATA-214
+    severity: medium
+    title: A replica that is sent again loses a newer hold, retention or tags
+    fixed_in: [silo RELEASE.2026-09-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-215
+    severity: medium
+    title: A pool move gives a multipart SSE-C replica its ciphertext's size
+    fixed_in: [silo RELEASE.2026-09-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-216
+    severity: medium
+    title: A listing omits the keys that most drives fail to read
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-217
+    severity: critical
+    title: A replicated delete of a version destroys the data of its copy
+    fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: DATA-218
+    severity: medium
+    title: Batch expiry deletes a version that has become current, or a folder
+    fixed_in: []
     covered_by: []
 
 # The patched builds of collection versions whose patches are no longer shipped. They cannot be installed, but a node that runs one is

@@ -354,7 +354,7 @@ def test_push_sends_only_what_its_account_may_read(nodes: Nodes) -> None:
         source, target = nodes.bucket(locked=True), nodes.bucket(locked=True)
         for key, headers in objects.items():
             must(nodes.put(1, f"{source}/{key}", b"x", **headers))
-        rights = [statement("Allow", "s3:GetObject", f"{source}/*")]
+        rights = [statement("Allow", ["s3:GetObject", "s3:ListBucket"], f"{source}*")]
         if further:
             rights.append(statement("Allow", further, f"{source}/*"))
         job = copying(nodes.url(1), "target", source, target)
@@ -367,7 +367,8 @@ def test_allow_with_a_condition_on_tags_does_not_hold_for_all_keys(nodes: Nodes)
     source, target = nodes.bucket(), nodes.bucket()
     must(nodes.put(1, f"{source}/dir/key", b"x", x_amz_tagging="level=secret"))
     public = {"StringNotEquals": {"s3:ExistingObjectTag/level": "secret"}}
-    user = account(nodes, source, [statement("Allow", "s3:GetObject", "/*", **public)])
+    listing = statement("Allow", "s3:ListBucket", source)
+    user = account(nodes, source, [listing, statement("Allow", "s3:GetObject", "/*", **public)])
     job = copying(nodes.url(1), "target", source, target)
     assert start_as(nodes, user, "replicate", **job).status == 403
 
@@ -448,3 +449,67 @@ def test_resumed_pull_counts_each_object_once(nodes: Nodes, foreign: Service) ->
     nodes.start(1)
     assert eventually(lambda: status(nodes, job).get("complete"), 40)
     assert status(nodes, job)["replicate"]["objects"] == 2
+
+
+@fixed_by("batch-needs-permissions", **ONE)
+def test_push_needs_the_permission_to_list_its_prefix(nodes: Nodes) -> None:
+    source, target = nodes.bucket(), nodes.bucket()
+    must(nodes.put(1, f"{source}/own/key", b"x"))
+    rights = [
+        statement("Allow", "s3:GetObject", f"{source}/*"),
+        statement("Allow", "s3:ListBucket", source, StringLike={"s3:prefix": "own/*"}),
+    ]
+    user, job = account(nodes, source, rights), copying(nodes.url(1), "target", source, target)
+    assert start_as(nodes, user, "replicate", **job).status == 403
+    job["source"]["prefix"] = "own/"
+    assert result_as(nodes, user, job)["complete"] and keys(nodes, target) == {"own/key"}
+
+
+@fixed_by("batch-needs-permissions", **ONE)
+def test_conditions_see_the_encryption_of_a_rotation(nodes: Nodes) -> None:
+    kms = {"s3:x-amz-server-side-encryption": "aws:kms"}
+    for operator, wanted in (("StringEquals", [200, 403]), ("StringNotEquals", [403, 200])):
+        bucket = nodes.bucket()
+        denial = statement("Deny", "s3:PutObject", f"{bucket}/*", **{operator: kms})
+        user = account(nodes, bucket, [EVERYTHING, denial])
+        null = base64.b64encode(b"null").decode()
+        statuses = [
+            start_as(nodes, user, "keyrotate", bucket=bucket[1:], encryption=encryption).status
+            for encryption in (
+                {"type": "sse-s3"},
+                {"type": "sse-kms", "key": "key", "context": null},
+            )
+        ]
+        assert statuses == wanted
+
+
+@fixed_by("expire-exact-key", **ONE)
+def test_expiry_spares_the_folder_object_above_its_prefix(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    for key in ("logs/", "logs/2023/", "logs/2023/a", "logs/2024"):
+        must(nodes.put(1, f"{bucket}/{key}", b""))
+    finish(nodes, "expire", bucket=bucket[1:], prefix="logs/2023", rules=[{"type": "object"}])
+    assert keys(nodes, bucket) == {"logs/", "logs/2024"}
+    finish(nodes, "expire", bucket=bucket[1:], prefix="logs/", rules=[{"type": "object"}])
+    assert keys(nodes, bucket) == set()
+
+
+@fixed_by("expire-exact-key", **ONE)
+def test_expiry_keeps_a_version_that_has_become_current_since_its_listing(nodes: Nodes) -> None:
+    """The job has listed all keys, and waits for the lock of the first."""
+    bucket, names = nodes.bucket(), ("a", "folder/", "replaced", "uncovered", "unchanged")
+    for name in names:
+        must(nodes.put(1, f"{bucket}/{name}", b"" if name.endswith("/") else b"old"))
+    must(nodes.set(1, bucket, "versioning", VERSIONING % b"Enabled"))
+    newer = {name: must(nodes.put(1, f"{bucket}/{name}", b"newer")).version for name in names[2:]}
+    must(nodes.set(1, bucket, "versioning", VERSIONING % b"Suspended"))
+    rules = [{"type": "object", "name": "a"}, {"type": "object", "purge": {"retainVersions": 1}}]
+    with nodes.hold_lock(f"{bucket}/a"):
+        begun = start(nodes, "expire", bucket=bucket[1:], rules=rules)
+        time.sleep(3)  # A waiting job reports nothing.
+        must(nodes.put(1, f"{bucket}/replaced", b"newest"))
+        must(nodes.delete(1, f"{bucket}/uncovered", versionId=newer["uncovered"]))
+    until("the job", lambda: any(map(status(nodes, begun).get, ("complete", "failed"))))
+    bodies = [nodes.get(1, f"{bucket}/{name}").body for name in names[1:]]
+    assert bodies == [b"", b"newest", b"old", b"newer"]
+    assert nodes.get(1, f"{bucket}/unchanged", versionId="null").status == 404

@@ -11,6 +11,7 @@ import json
 import re
 import tarfile
 import time
+import zlib
 from concurrent.futures import ThreadPoolExecutor, wait
 from itertools import product
 from typing import Any
@@ -558,3 +559,42 @@ def test_lock_that_arrives_again_without_a_time_only_tightens(nodes: Nodes) -> N
             send_again(nodes, path, version, parts, lock | at)
             found = nodes.get(1, path).headers
             assert (found[hold], found[date][:4]) == wanted, (parts, status, year)
+
+
+@pytest.mark.parametrize("is_bulk", [False, True])
+@fixed_by("copy-owns-its-data", **ONE)
+def test_replicated_delete_of_a_version_keeps_the_data_of_its_copy(
+    nodes: Nodes, is_bulk: bool
+) -> None:
+    with other_site(nodes) as site:
+        bucket, body = replicate(nodes, site), bytes(range(256)) * 8192
+        # A copy of an object without a checksum writes its own data.
+        checksum = base64.b64encode(zlib.crc32(body).to_bytes(4)).decode()
+        for deleted in (0, 1):
+            path = f"{bucket}/{deleted}"
+            ids = [arrive(nodes, path, body, x_amz_checksum_crc32=checksum)]
+            ids += [arrive(nodes, path, b"", x_amz_copy_source=f"{path}?versionId={ids[0]}")]
+            for version in (ids[deleted], ids[1 - deleted]):
+                assert nodes.get(1, path, versionId=version).body == body
+                if is_bulk:
+                    must(nodes.delete_all(1, bucket, [(str(deleted), version)]))
+                else:
+                    must(nodes.delete(1, path, versionId=version))
+                until("the delete", lambda gone=version: gone not in version_ids(site, bucket))
+            assert eventually(lambda key=path: not nodes.file(1, key).exists(), 20)
+
+
+@fixed_by("SN-2026-010", **ONE)
+def test_delete_with_a_header_of_replication_needs_its_permission(nodes: Nodes) -> None:
+    headers, basic = (
+        {"x-minio-source-replication-request": "true"},
+        ["s3:DeleteObject", "s3:ReplicateObject"],
+    )
+    for actions, left in ((basic, 2), ([*basic, "s3:ReplicateDelete"], 0)):
+        bucket = nodes.bucket(versioned=True)
+        user = account(nodes, bucket, [statement("Allow", actions, f"{bucket}/*")])
+        single, listed = (must(nodes.put(1, f"{bucket}/key", b"x")).version for _ in range(2))
+        nodes.request(1, "DELETE", f"{bucket}/key", {"versionId": single}, headers, keys=user)
+        named = f"<Delete><Object><Key>key</Key><VersionId>{listed}</VersionId></Object></Delete>"
+        nodes.request(1, "POST", bucket, {"delete": ""}, headers, named.encode(), keys=user)
+        assert len(version_ids(nodes, bucket)) == left

@@ -55,6 +55,7 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 		}
 	}
 	if rotate := job.KeyRotate; rotate != nil {
+		conditionValues(values).addEncryption(rotate.Encryption.header())
 		require(rotate.Bucket, []string{rotate.Prefix}, policy.PutObjectAction)
 		require(rotate.Bucket, []string{rotate.Prefix}, filterReads(rotate.Flags.Filter.Tags, rotate.Flags.Filter.Metadata)...)
 	}
@@ -65,6 +66,7 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 			require(copying.Target.Bucket, copying.pulledPrefixes(), policy.ReplicateObjectAction)
 		}
 	} else if copying != nil {
+		allowed = allowed && mayListBelow(by, copying.Source.Bucket, copying.Source.Prefix, values)
 		require(copying.Source.Bucket, copying.Source.Prefix, policy.GetObjectAction)
 		require(copying.Source.Bucket, copying.Source.Prefix, filterReads(copying.Flags.Filter.Tags, copying.Flags.Filter.Metadata)...)
 	}
@@ -86,6 +88,26 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 		}}
 	}
 	return allowed
+}
+
+// mayListBelow is for a push, which shows the names of its keys to the target.
+func mayListBelow(by writer, bucket string, prefixes []string, values map[string][]string) bool {
+	if len(prefixes) == 0 {
+		prefixes = []string{""}
+	}
+	values = maps.Clone(values)
+	return !slices.ContainsFunc(prefixes, func(prefix string) bool {
+		values["prefix"] = []string{prefix}
+		return !by.may(by.args(policy.ListBucketAction, bucket, "", values))
+	})
+}
+
+// header has the encryption of a rotation as an upload would ask for it.
+func (e BatchJobKeyRotateEncryption) header() http.Header {
+	if e.Type == ssekms {
+		return http.Header{xhttp.AmzServerSideEncryption: {xhttp.AmzEncryptionKMS}, xhttp.AmzServerSideEncryptionKmsID: {e.Key}}
+	}
+	return http.Header{xhttp.AmzServerSideEncryption: {xhttp.AmzEncryptionAES}}
 }
 
 // filterReads returns the permissions for what a filter compares. The counts of a job would give it away.

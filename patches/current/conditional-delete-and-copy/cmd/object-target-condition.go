@@ -80,6 +80,9 @@ func (z *erasureServerPools) deleteMatchingObjects(ctx context.Context, bucket s
 		if isErrObjectNotFound(errs[i]) || isErrVersionNotFound(errs[i]) {
 			errs[i] = PreConditionFailed{}
 		}
+		if errs[i] == nil && opts.CheckDeleteFn != nil {
+			errs[i] = opts.CheckDeleteFn(ctx, object.ObjectV)
+		}
 		if errs[i] == nil {
 			matching, invalid = append(matching, object), append(invalid, checkDelObjArgs(ctx, bucket, object.ObjectName))
 		}
