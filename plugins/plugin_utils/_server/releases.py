@@ -225,7 +225,7 @@ def lacking_fixes(
             + (
                 "The default build has them all (docs/patches.md)"
                 if name == release
-                else "upgrade.yml --check lists what the update fixes"
+                else "upgrade.yml --check lists what the update fixes, and docs/update.md its steps"
             )
         )
     return warnings
@@ -313,6 +313,8 @@ def upgrade(
         documents = {item["name"]: item["policy"] for item in policies if item.get("policy")}
         lines += [f"policy      {line}" for line in read_more_strictly(documents, fixed)]
         lines += _changes(before, wanted, described, faults)
+        if fixed and patches.MARK in release:
+            lines.append("Some fixes change what clients may do. See docs/update.md for the steps.")
     return {
         "previous": others[0] if len(others) == 1 else "",
         "problems": problems,

@@ -27,7 +27,7 @@ def test_cluster_that_still_runs_2_0_0_gets_one_warning(role):
     (warning,) = warnings(role, BUILT["release"], *[BUILDS["2.0.0"]] * 2, BUILT["release"])
     assert warning.startswith(f"the running build {BUILDS['2.0.0']} lacks fixes")
     assert "ORACLE1-2027-001 (One S3 Select query ends a node" in warning
-    assert "upgrade.yml --check" in warning and len(warning) < 500
+    assert "upgrade.yml --check" in warning and "docs/update.md" in warning and len(warning) < 500
 
 
 @pytest.mark.parametrize("chosen", [BUILDS["2.0.0"], DEFAULT, SILO])

@@ -176,6 +176,7 @@ def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
     plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert plan["problems"] == [] and plan["previous"] == DEFAULT
     assert sum(line.startswith("fixed") for line in plan["lines"]) == 69
+    assert "docs/update.md" in plan["lines"][-1]
     older = f"{DEFAULT}.oracle1.01234567"
     plan = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
     assert plan["problems"] == []
