@@ -59,8 +59,10 @@ def without_verdict(clone: Path, known: list[Row], base: str = BASE) -> list[str
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="make fork-commits FORK=PATH", description=__doc__)
-    parser.add_argument("clone", type=Path, help="a clone of the fork, at its newest commit")
+    parser = argparse.ArgumentParser(prog="make fork-commits", description=__doc__, add_help=False)
+    parser.add_argument(
+        "clone", metavar="FORK=PATH", type=Path, help="a clone of the fork, at its newest commit"
+    )
     if missing := without_verdict(parser.parse_args().clone.expanduser(), rows()):
         print(*missing, sep="\n", flush=True)
         raise SystemExit(f"Without a verdict in {TRACKER.relative_to(ROOT)}: {len(missing)}")
