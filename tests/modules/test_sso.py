@@ -101,6 +101,8 @@ def applied(server: Server, manifest: dict[str, Any]) -> list[dict[str, Any]]:
         found.append(done)
         if restarts:
             server.restart()
+            # An application that keeps running makes the server load its user from before LDAP.
+            server.signs(APPLICATION["name"], APPLICATION["secret_key"])
     return found
 
 

@@ -65,7 +65,13 @@ func (sys *IAMSys) lockNewKey(ctx context.Context, parent, key string) (unlock f
 	if key == "" {
 		return unlockParent, nil
 	}
-	unlockKey, err := sys.lockAndReload(ctx, pathJoin("new-keys", key), func() error { return sys.store.LoadUser(ctx, key) })
+	unlockKey, err := sys.lockAndReload(ctx, pathJoin("new-keys", key), func() error {
+		if sys.usersSysType != MinIOUsersSysType {
+			// A key may take the name of a user from before LDAP, whose file stays, and whom a request may have loaded.
+			return sys.store.UserNotificationHandler(ctx, key, svcUser)
+		}
+		return sys.store.LoadUser(ctx, key)
+	})
 	if err != nil {
 		unlockParent()
 		return nil, err
