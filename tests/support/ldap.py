@@ -63,7 +63,8 @@ def certificates(folder: Path, address: str = "127.0.0.1") -> None:
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2"]
     names = f"subjectAltName=DNS:localhost,IP:{address}"
     for command in (
-        [*key, "-subj", "/CN=The directory's CA", "-keyout", "ca.key", "-out", "ca.crt"],
+        [*key, "-subj", "/CN=The directory's CA", "-keyout", "ca.key", "-out", "ca.crt"]
+        + ["-addext", "keyUsage=critical,keyCertSign"],  # Python requires it of a CA.
         [*key, "-subj", "/CN=localhost", "-addext", names, "-addext", "basicConstraints=CA:FALSE"]
         + ["-CA", "ca.crt", "-CAkey", "ca.key", "-keyout", "server.key", "-out", "server.crt"],
     ):
