@@ -33,7 +33,8 @@ bugfixes:
     server - an encrypted folder object needs its SSE-C key, a malformed KMS context gets 400, and a KES without its key store is shown as offline.
 breaking_changes:
   - >-
-    server - an Allow of admin actions whose ``Resource`` names some buckets no longer holds for the others. Write ``arn:aws:s3:::*`` if you mean all.
+    server - an Allow of admin actions whose ``Resource`` names some buckets or KMS keys no longer holds for the others.
+    Write ``arn:aws:s3:::*`` if you mean all buckets, and leave ``Resource`` out for all keys.
   - >-
     server - linking a site no longer copies root's access keys. Give applications that use both sites a user of their own.
   - >-

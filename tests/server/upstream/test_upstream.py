@@ -61,8 +61,10 @@ INTENDED = {
     "TestAPICopyObjectHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandler": "SN-2026-011",
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
-    # This one adds a copy source and a storage class after signing, and expects other error codes.
-    "TestAPIPutObjectHandler": "SN-2026-011",
+    # Its requests of version 2 sign the digest of an empty body.
+    "TestPutBucketPolicyHandler": "signed-requests",
+    # It expects that the Resource of a statement about KMS keys is ignored.
+    "TestKMSHandlerAdminAPI": "admin-keeps-scope",
 }
 # Go tests that cannot pass here, with or without the patches.
 LEFT_OUT = {
@@ -178,7 +180,9 @@ class Source:
 def sources(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Source, Source]]:
     """The unpatched and the patched source tree."""
     unpatched, patched = (tmp_path_factory.mktemp(name) for name in ("unpatched", "patched"))
-    yield Source(unpatched, []), Source(patched, ["all"])
+    both = Source(unpatched, []), Source(patched, ["all"])
+    shutil.copy(Path(__file__).with_name("routes_test.go"), patched / "github.com_minio_minio/cmd")
+    yield both
     remove(unpatched)
     remove(patched)
 
