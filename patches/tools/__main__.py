@@ -100,7 +100,9 @@ class Server:
         if names := subprocess.check_output([gofmt, "-l", *paths], cwd=self.folder, text=True):
             raise SystemExit(f"Run `gofmt -w` on these files:\n{names}")
         self._go("vet", *self._packages(paths))
-        tests = [path for path in paths if path.endswith("_test.go")]
+        # `make upstream` runs upstream's tests, also those that a patch adapts.
+        theirs = set(self.tree.git("ls-tree", "-r", "--name-only", "upstream").splitlines())
+        tests = [path for path in paths if path.endswith("_test.go") and path not in theirs]
         code = "".join((self.folder / path).read_text() for path in tests)
         ours = "|".join(re.findall(r"^func ((?:Test|Fuzz)\w+)\(", code, re.MULTILINE))
         flags = ["-vet=off", "-count=1", f"-exec={ISOLATED}", f"-run=^({ours})$", *test_flags]
