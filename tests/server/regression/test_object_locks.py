@@ -68,7 +68,8 @@ def test_replication_lifts_governance_only_with_the_bypass_permission(nodes: Nod
                 nodes.request(1, "PUT", key, query, written | stamp | shorter, b"x", keys=keys)
             elif way == "parts":
                 asked = query | {"uploads": ""}
-                begun = must(nodes.request(1, "POST", key, asked, written | shorter, keys=keys))
+                headers = written | stamp | shorter
+                begun = must(nodes.request(1, "POST", key, asked, headers, keys=keys))
                 part = must(nodes.upload_part(1, key, begun.one("UploadId"), 1, b"x"))
                 listed = f"<Part><PartNumber>1</PartNumber><ETag>{part.etag}</ETag></Part>"
                 body = f"<CompleteMultipartUpload>{listed}</CompleteMultipartUpload>".encode()
