@@ -112,6 +112,8 @@ def test_object_that_fails_its_decryption_gets_no_success_status(nodes: Nodes) -
             b"x",
             x_minio_source_replication_request="true",
             x_minio_replication_server_side_encryption_sealed_key=sealed,
+            x_minio_replication_server_side_encryption_iv=base64.b64encode(bytes(32)).decode(),
+            x_minio_replication_server_side_encryption_seal_algorithm="DAREv2-HMAC-SHA256",
         )
     )
     answer = nodes.request(
