@@ -235,6 +235,12 @@ class Nodes:
         self.executable = executable or self.executable
         self.start(*self.all)
 
+    def switch(self, executable: str, *nodes: int) -> None:
+        """Restart some nodes with another build. A node starts only if half of the cluster runs its build."""
+        self.stop(*nodes)
+        self.executable = executable
+        self.start(*nodes)
+
     def freeze(self, node: int) -> None:
         self.processes[node].send_signal(signal.SIGSTOP)
 

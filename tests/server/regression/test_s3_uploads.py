@@ -12,6 +12,7 @@ import zlib
 
 import pytest
 
+from tests.support.builds import released, updates_from
 from tests.support.integrity import fixed_by
 from tests.support.nodes import Nodes
 from tests.support.s3 import TAGS, Response, must
@@ -211,3 +212,43 @@ def test_listing_reads_no_uploads_of_other_buckets_and_sees_each_change(nodes: N
     third = nodes.begin_upload(1, f"{bucket}/blob/b")
     assert listed() == [second, third]
     assert len(must(nodes.get(2, other, uploads="")).all("Key")) == 300
+
+
+@pytest.mark.nightly
+@fixed_by("list-uploads-by-prefix", fails_on="2.0.0", environment={"_MINIO_SCANNER": "off"})
+def test_listing_of_one_key_does_not_grow_with_other_uploads(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+    upload = nodes.begin_upload(1, f"{bucket}/blob")
+
+    def work() -> dict[str, int]:
+        """Take the least of several listings, because the servers also work in the background."""
+        counts = []
+        for _ in range(10):
+            before = nodes.work()
+            assert must(nodes.get(2, bucket, uploads="", prefix="blob")).all("UploadId") == [upload]
+            counts.append(nodes.work() - before)
+        return {name: min(count[name] for count in counts) for name in ("reads", "read_bytes")}
+
+    alone = work()
+    for number in range(500):
+        nodes.begin_upload(1, f"{bucket}/other/{number}")
+    beside = work()
+    nodes.restart()
+    restarted = work()
+    for name, count in alone.items():
+        assert max(beside[name], restarted[name]) < 1.5 * count, name
+    assert len(must(nodes.get(3, bucket, uploads="", prefix="other")).all("Key")) == 500
+
+
+@updates_from("2.0.0")
+@fixed_by("list-uploads-by-prefix", own=True, passes_unpatched=True)
+def test_uploads_are_listed_beside_nodes_of_2_0_0(nodes: Nodes) -> None:
+    bucket, keys = nodes.bucket(), []
+    nodes.begin_upload(1, f"{bucket}/b")
+    for executable, *switched in ((released("2.0.0"), 2, 3), (nodes.executable, 1, 2)):
+        nodes.switch(executable, *switched)
+        for node, key in zip(nodes.all, ("a", "ab", "a/b")):
+            nodes.begin_upload(node, f"{bucket}/{key}")
+            keys = sorted([*keys, key])
+            for asked in nodes.all:
+                assert must(nodes.get(asked, bucket, uploads="", prefix="a")).all("Key") == keys

@@ -65,7 +65,9 @@ func (c *keyCondition) UnmarshalXML(d *xml.Decoder, start xml.StartElement) erro
 }
 
 func anyConditional(objects []ObjectToDelete) bool {
-	return slices.ContainsFunc(objects, func(o ObjectToDelete) bool { return o.ETag+o.Size+o.LastModifiedTime != "" })
+	return slices.ContainsFunc(objects, func(o ObjectToDelete) bool {
+		return o.ETag+o.Size+o.LastModifiedTime != "" || o.spelling != anySpelling
+	})
 }
 
 // deleteMatchingObjects is called under the lock of all objects.
@@ -79,6 +81,9 @@ func (z *erasureServerPools) deleteMatchingObjects(ctx context.Context, bucket s
 		errs[i] = z.checkTargetCondition(ctx, bucket, object.ObjectName, object.VersionID, condition)
 		if isErrObjectNotFound(errs[i]) || isErrVersionNotFound(errs[i]) {
 			errs[i] = PreConditionFailed{}
+		}
+		if errs[i] == nil {
+			errs[i] = object.spelling.checkStored(ctx, bucket, object.ObjectName, object.VersionID)
 		}
 		if errs[i] == nil && opts.CheckDeleteFn != nil {
 			errs[i] = opts.CheckDeleteFn(ctx, object.ObjectV)

@@ -7,14 +7,10 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
-
-	"github.com/minio/pkg/v3/sync/errgroup"
 )
 
 // uploadNameKey has "bucket/key" while an upload is unfinished.
@@ -35,108 +31,33 @@ func compareUploads(a, b MultipartInfo) int {
 	return cmp.Or(cmp.Compare(a.Object, b.Object), a.Initiated.Compare(b.Initiated), cmp.Compare(a.UploadID, b.UploadID))
 }
 
-// uploadNames knows the "bucket/key" that each upload directory of a set is the hash of.
-type uploadNames struct {
-	mu     sync.Mutex
-	byHash map[string]string
-}
-
-// uploadNamesOf is by the numbers of pool and set.
-var uploadNamesOf sync.Map
-
-// fewUploads is the number of directories that are cheaper to walk than to choose from.
-const fewUploads = 16
-
-func (n *uploadNames) learn(hashedName, name string) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.byHash[hashedName] = name
-}
-
-func (n *uploadNames) count() int {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return len(n.byHash)
-}
-
-// choose returns the directories whose name is unknown or has the prefix, and forgets absent ones.
-func (n *uploadNames) choose(present map[string]bool, prefix string) (chosen []string) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	maps.DeleteFunc(n.byHash, func(hashedName, _ string) bool { return !present[hashedName] })
-	for hashedName := range present {
-		if name := n.byHash[hashedName]; name == "" || strings.HasPrefix(name, prefix) {
-			chosen = append(chosen, hashedName+SlashSeparator)
-		}
-	}
-	return chosen
-}
-
-// uploadDirectories returns what to walk for a prefix: some directories, or "" for all of them.
-func uploadDirectories(ctx context.Context, disks []StorageAPI, names *uploadNames, prefix string) []string {
-	all := []string{""}
-	if names.count() <= fewUploads {
-		return all
-	}
-	lists := make([][]string, len(disks))
-	group := errgroup.WithNErrs(len(disks))
-	for i, disk := range disks {
-		group.Go(func() (err error) {
-			lists[i], err = disk.ListDir(ctx, "", minioMetaMultipartBucket, "", -1)
-			return err
-		}, i)
-	}
-	if countErrs(group.Wait(), nil) < len(disks) {
-		return all
-	}
-	present := make(map[string]bool, names.count())
-	for _, list := range lists {
-		for _, entry := range list {
-			if hashedName, isDir := strings.CutSuffix(entry, SlashSeparator); isDir {
-				present[hashedName] = true
-			}
-		}
-	}
-	if chosen := names.choose(present, prefix); len(chosen) <= len(present)/fewUploads {
-		return chosen
-	}
-	return all
-}
-
 // walkUploads reports at least each client's upload that has a read quorum and the prefix, which begins with
 // the bucket. Uploads of older builds have no name.
 func (er erasureObjects) walkUploads(ctx context.Context, prefix string, found func(hashedName, uploadID, name string)) error {
 	const root = "multipart/"
 	quorum := (er.setDriveCount + 1) / 2
-	stored, _ := uploadNamesOf.LoadOrStore([2]int{er.poolIndex, er.setIndex}, &uploadNames{byHash: map[string]string{}})
-	names := stored.(*uploadNames)
 	report := func(entry *metaCacheEntry) {
 		hashedName, id, ok := strings.Cut(strings.TrimPrefix(entry.name, root), SlashSeparator)
-		if fi, err := entry.fileInfo(minioMetaBucket); ok && err == nil && entry.isObject() {
-			names.learn(hashedName, fi.Metadata[uploadNameKey])
-			if !copiesVersion(fi) {
-				found(hashedName, base64.RawURLEncoding.EncodeToString([]byte(globalDeploymentID()+"."+id)), fi.Metadata[uploadNameKey])
-			}
+		if fi, err := entry.fileInfo(minioMetaBucket); ok && err == nil && entry.isObject() && !copiesVersion(fi) {
+			found(hashedName, base64.RawURLEncoding.EncodeToString([]byte(globalDeploymentID()+"."+id)), fi.Metadata[uploadNameKey])
 		}
 	}
 	disks := slices.DeleteFunc(er.getDisks(), func(disk StorageAPI) bool { return disk == nil || !disk.IsOnline() })
 	if len(disks) < quorum {
 		return errErasureReadQuorum
 	}
-	for _, directory := range uploadDirectories(ctx, disks, names, prefix) {
-		err := listPathRaw(ctx, listPathRawOptions{
-			disks: disks, bucket: minioMetaBucket, path: root + directory, recursive: true, minDisks: quorum,
-			agreed: func(entry metaCacheEntry) { report(&entry) },
-			partial: func(entries metaCacheEntries, _ []error) {
-				sound := slices.IndexFunc(entries, func(entry metaCacheEntry) bool { return entry.isObject() && !unusable(entry) })
-				if _, holders := entries.firstFound(); holders >= quorum && sound >= 0 {
-					report(&entries[sound])
-				}
-			},
-		})
-		if err != nil {
-			return cmp.Or(ctx.Err(), error(errErasureReadQuorum))
-		}
+	err := listPathRaw(ctx, listPathRawOptions{
+		disks: disks, bucket: minioMetaBucket, path: root, uploadPrefix: prefix, recursive: true, minDisks: quorum,
+		agreed: func(entry metaCacheEntry) { report(&entry) },
+		partial: func(entries metaCacheEntries, _ []error) {
+			sound := slices.IndexFunc(entries, func(entry metaCacheEntry) bool { return entry.isObject() && !unusable(entry) })
+			if _, holders := entries.firstFound(); holders >= quorum && sound >= 0 {
+				report(&entries[sound])
+			}
+		},
+	})
+	if err != nil {
+		return cmp.Or(ctx.Err(), error(errErasureReadQuorum))
 	}
 	return nil
 }

@@ -41,7 +41,7 @@ func (r *BatchJobReplicateV1) pullKey(ctx context.Context, api ObjectLayer, sour
 	for _, version := range listed {
 		err := blocked
 		if id, due := r.placeVersion(version, key, stored); err == nil && due {
-			if err = r.authorizePlace(version, key, id, stored); err == nil {
+			if err = cmp.Or(r.authorizePlace(version, key, id, stored), checkPulledSlash(version, id, stored)); err == nil {
 				err = r.pullVersion(ctx, api, source, version, id)
 			}
 		}
@@ -50,6 +50,15 @@ func (r *BatchJobReplicateV1) pullKey(ctx context.Context, api ObjectLayer, sour
 		}
 		done(version, err)
 	}
+}
+
+// checkPulledSlash fails if the source's null version would replace other content that was written with a leading slash.
+func checkPulledSlash(listed ObjectInfo, id string, stored []ObjectInfo) error {
+	at := indexOfVersion(stored, nullVersionID)
+	if cmp.Or(id, nullVersionID) != nullVersionID || at < 0 || stored[at].ETag == listed.ETag {
+		return nil
+	}
+	return withoutSlash.check(stored[at])
 }
 
 // pullVersion asks for the tags if only the read shows that there are some. Only MinIO lists them.

@@ -1,0 +1,69 @@
+// Copyright (c) 2026 the oracle1.minio maintainers
+// SPDX-License-Identifier: AGPL-3.0-or-later
+
+package cmd
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/minio/minio/internal/bucket/replication"
+	"github.com/minio/minio/internal/config"
+	xhttp "github.com/minio/minio/internal/http"
+	"github.com/minio/pkg/v3/env"
+)
+
+// keepVersions is set on a backup site, which does not trust its replication sources.
+// They choose the ID and the time of each version, and could destroy another version with either.
+var keepVersions bool
+
+func loadKeepVersions() (err error) {
+	keepVersions, err = config.ParseBool(env.Get("MINIO_KEEP_VERSIONS", config.EnableOff))
+	return err
+}
+
+// admitVersion fails if a write would replace a version, and else dates its arrival in meta. The caller holds the key's lock.
+func admitVersion(ctx context.Context, bucket, object, versionID string, meta map[string]string, opts ObjectOptions) error {
+	if !keepVersions || opts.DataMovement || isMinioMetaBucketName(bucket) {
+		return nil
+	}
+	key, versionID := decodeDirObject(object), cmp.Or(versionID, nullVersionID)
+	if versionID == nullVersionID && (key != object || !globalBucketVersioningSys.PrefixEnabled(bucket, key)) {
+		return nil // Folder markers and unversioned keys have no history.
+	}
+	stored, err := newObjectLayerFn().GetObjectInfo(ctx, bucket, key, ObjectOptions{VersionID: versionID, NoLock: true})
+	switch {
+	case isErrObjectNotFound(err) || isErrVersionNotFound(err):
+		setStamp(meta, ReplicaTimestamp, UTCNow())
+		return nil
+	case err == nil && isReplicaWrite(meta) && sameMillisecond(stored.ModTime, opts.MTime):
+		return cmp.Or[error](updateResentReplica(ctx, newObjectLayerFn(), stored, meta, opts), PreConditionFailed{})
+	case err == nil || isErrMethodNotAllowed(err):
+		return PreConditionFailed{} // A source takes this for a version that has already arrived.
+	}
+	return err
+}
+
+// onlyAddsMarker says whether a delete names the ID of a new delete marker. guardDelete holds it to that.
+func onlyAddsMarker(r *http.Request) bool {
+	return keepVersions && r.Method == http.MethodDelete && r.Header.Get(xhttp.MinIOSourceDeleteMarker) == "true" &&
+		r.Header.Get(xhttp.AmzBucketReplicationStatus) == replication.Replica.String()
+}
+
+func guardDelete(opts *ObjectOptions, r *http.Request) {
+	if onlyAddsMarker(r) && opts.VersionID != "" {
+		opts.CheckPrecondFn, opts.HasIfMatch = func(ObjectInfo) bool { return true }, false
+	} else if keepVersions {
+		opts.MTime = time.Time{}
+	}
+}
+
+// supersededAt returns when the version below this one became noncurrent.
+func supersededAt(successor FileInfo) time.Time {
+	if arrived := successor.ReplicationState.ReplicaTimeStamp; keepVersions && arrived.After(successor.ModTime) {
+		return arrived
+	}
+	return successor.ModTime
+}
