@@ -28,6 +28,8 @@ METADATA = (
     "expires",
 )
 ENCRYPTION = "x-amz-server-side-encryption"
+# A version may have lost the tags that a policy demands of its upload.
+RETAGGED = "x-minio-source-retagged"
 LOCAL_CLASSES = ("STANDARD", "REDUCED_REDUNDANCY")
 
 
@@ -89,7 +91,8 @@ def in_parts(
     try:
         parts = ""
         for number, sender in enumerate(senders, 1):
-            etag = sender(partial(send, "PUT", query={**upload, "partNumber": str(number)}))
+            part = {**upload, "partNumber": str(number)}
+            etag = sender(partial(send, "PUT", query=part, headers=only(headers, RETAGGED)))
             parts += f"<Part><PartNumber>{number}</PartNumber><ETag>{etag}</ETag></Part>"
         body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
         dated = only(headers, "x-minio-source-mtime", "x-amz-replication-status")

@@ -13,7 +13,7 @@ from urllib.parse import quote, urlencode
 
 from .._api.client import Answer
 from .._api.errors import NotPossible, Rejected
-from .._operations.version_copy import ENCRYPTION, METADATA, head, in_parts, only
+from .._operations.version_copy import ENCRYPTION, METADATA, RETAGGED, head, in_parts, only
 from .._operations.versions import Bucket, Version
 
 LEAST_PART = 5 << 20
@@ -32,7 +32,9 @@ def transfer(source: Bucket, target: Bucket, version: Version) -> None:
         target.client.object("DELETE", target.name, version.key, query, headers)
         return
     old = head(source, version)
-    headers |= only(old, *METADATA)
+    headers |= {**only(old, *METADATA), RETAGGED: "true"}
+    if old.get("x-amz-storage-class") == "REDUCED_REDUNDANCY":
+        headers |= only(old, "x-amz-storage-class")
     if target.has_object_lock:
         # HEAD silently omits locks that the account may not read. This fails instead.
         source.lock(version)

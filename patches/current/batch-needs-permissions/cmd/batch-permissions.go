@@ -29,6 +29,7 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 	})
 	by := newWriter(r, cred, cred.AccessKey == globalActiveCred.AccessKey)
 	values := by.conditions(r.Header)
+	var undecided policy.ConditionKeys
 
 	mayAll := func(bucket string, prefixes []string, actions ...policy.Action) bool {
 		allowed := true
@@ -38,7 +39,7 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 		for _, prefix := range prefixes {
 			for _, action := range actions {
 				args := by.args(action, bucket, prefix+"*", values)
-				args.Below = true
+				args.Below, args.Undecided = true, undecided
 				allowed = allowed && by.may(args)
 			}
 		}
@@ -56,11 +57,17 @@ func mayRunBatchJob(r *http.Request, cred auth.Credentials, job *BatchJobRequest
 	}
 	if rotate := job.KeyRotate; rotate != nil {
 		conditionValues(values).addEncryption(rotate.Encryption.header())
+		undecided = propertyKeys // A rotation changes only the encryption.
 		require(rotate.Bucket, []string{rotate.Prefix}, policy.PutObjectAction)
+		undecided = nil
 		require(rotate.Bucket, []string{rotate.Prefix}, filterReads(rotate.Flags.Filter.Tags, rotate.Flags.Filter.Metadata)...)
 	}
 	if copying := job.Replicate; copying != nil && copying.RemoteToLocal() {
-		require(copying.Target.Bucket, copying.pulledPrefixes(), policy.PutObjectAction)
+		if !mayAll(copying.Target.Bucket, copying.pulledPrefixes(), policy.PutObjectAction) {
+			// A job cannot ask for an encryption, so the bucket's default counts.
+			conditionValues(values).addEncryption(defaultEncryption(copying.Target.Bucket))
+			require(copying.Target.Bucket, copying.pulledPrefixes(), policy.PutObjectAction)
+		}
 		if versioning, err := globalBucketVersioningSys.Get(copying.Target.Bucket); err != nil || versioning.Enabled() || versioning.Suspended() {
 			// The source chooses the IDs and times of the versions, and so which ones are replaced or current.
 			require(copying.Target.Bucket, copying.pulledPrefixes(), policy.ReplicateObjectAction)
@@ -174,7 +181,12 @@ func (r *BatchJobReplicateV1) authorizePull(key string, meta map[string]string) 
 		write.meta[xhttp.AmzObjectTagging] = tags
 	}
 	carryLock(write.header, brought, write.bucket)
-	if len(write.header)+len(write.meta) > 0 && authorizeWrite(*r.starter, write) != ErrNone {
+	if len(write.header)+len(write.meta) == 0 {
+		return nil
+	}
+	maps.Copy(write.header, defaultEncryption(write.bucket))
+	write.readings = []reading{withoutEncryption}
+	if authorizeWrite(*r.starter, write) != ErrNone {
 		return PrefixAccessDenied{Bucket: write.bucket, Object: key}
 	}
 	return nil

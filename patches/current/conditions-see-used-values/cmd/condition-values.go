@@ -56,7 +56,7 @@ var inputsOf = map[string]inputs{
 
 	"PutObject": inUpload | inNewObject | inQuery, "NewMultipartUpload": inUpload | inNewObject | inQuery,
 	"PutObjectExtract": inUpload | inNewObject, "PostPolicyBucket": inUpload | inNewObject,
-	"PutObjectPart": inUpload | inQuery, "CompleteMultipartUpload": inUpload | inQuery,
+	"PutObjectPart": inUpload, "CompleteMultipartUpload": inUpload,
 	"CopyObject": inUpload | inSource | inDirective, "CopyObjectPart": inUpload | inSource,
 
 	"GetObject": inRead, "HeadObject": inRead, "GetObjectAttributes": inRead, "GetObjectLambda": inRead, "SelectObjectContent": inRead,
@@ -272,9 +272,13 @@ func (values conditionValues) addLegalHold(status string) {
 
 // addRetention takes the zero time for the removal of a retention, which leaves no days.
 func (values conditionValues) addRetention(mode string, until time.Time) {
-	days := math.Ceil(float64(until.Unix()-time.Now().Unix()) / (24 * 60 * 60))
 	values["Object-Lock-Mode"] = []string{strings.ToUpper(mode)}
 	values.set("Object-Lock-Retain-Until-Date", until.UTC().Format(time.RFC3339))
+	values.addRetentionDays(time.Now(), until)
+}
+
+func (values conditionValues) addRetentionDays(from, until time.Time) {
+	days := math.Ceil(float64(until.Unix()-from.Unix()) / (24 * 60 * 60))
 	values.set("object-lock-remaining-retention-days", strconv.Itoa(max(0, int(days))))
 }
 

@@ -10,9 +10,7 @@ import (
 	"strings"
 
 	"github.com/minio/minio/internal/auth"
-	"github.com/minio/minio/internal/logger"
 	"github.com/minio/pkg/v3/policy"
-	"github.com/minio/pkg/v3/policy/condition"
 )
 
 const (
@@ -56,13 +54,6 @@ func versionAction(args policy.Args) policy.Action {
 		return onVersion[args.Action]
 	}
 	return ""
-}
-
-// uploadKeys are condition keys that only the first request of a multipart upload has.
-var uploadKeys = []condition.KeyName{
-	condition.S3XAmzServerSideEncryption, condition.S3XAmzServerSideEncryptionCustomerAlgorithm, condition.S3XAmzServerSideEncryptionAwsKmsKeyID,
-	condition.S3XAmzStorageClass, condition.S3XAmzMetadataDirective, condition.RequestObjectTag, condition.RequestObjectTagKeys,
-	condition.S3ObjectLockMode, condition.S3ObjectLockLegalHold, condition.S3ObjectLockRetainUntilDate, condition.S3ObjectLockRemainingRetentionDays,
 }
 
 func argsOf(r *http.Request, cred auth.Credentials, owner bool, action policy.Action, bucket, object string) policy.Args {
@@ -163,6 +154,9 @@ func denies(one *policy.BPStatement, args policy.Args) bool {
 	if !deniesAction(one, args) || !namesCaller(one.Principal, args) {
 		return false
 	}
+	if _, applies := args.Undecided.Remaining(one.Effect, one.Conditions); !applies {
+		return false
+	}
 	if args.Below {
 		return withoutPrincipal(*one).AppliesBelow(args)
 	}
@@ -172,9 +166,6 @@ func denies(one *policy.BPStatement, args policy.Args) bool {
 	}
 	values := args.ConditionValues
 	if len(one.Resources) > 0 && !one.Resources.Match(resource, values) || one.NotResources.Match(resource, values) {
-		return false
-	}
-	if args.ContinuesUpload && len(one.Conditions.Without(uploadKeys...)) < len(one.Conditions) {
 		return false
 	}
 	return one.Conditions.Evaluate(values)
@@ -218,8 +209,4 @@ func namesCaller(principal policy.Principal, args policy.Args) bool {
 		}
 	}
 	return false
-}
-
-func continuesUpload(request *logger.ReqInfo) bool {
-	return request.API == "PutObjectPart" || request.API == "CopyObjectPart" || request.API == "CompleteMultipartUpload"
 }

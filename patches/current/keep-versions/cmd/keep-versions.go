@@ -9,9 +9,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/minio/minio/internal/bucket/replication"
 	"github.com/minio/minio/internal/config"
-	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/env"
 )
 
@@ -46,14 +44,9 @@ func admitVersion(ctx context.Context, bucket, object, versionID string, meta ma
 	return err
 }
 
-// onlyAddsMarker says whether a delete names the ID of a new delete marker. guardDelete holds it to that.
-func onlyAddsMarker(r *http.Request) bool {
-	return keepVersions && r.Method == http.MethodDelete && r.Header.Get(xhttp.MinIOSourceDeleteMarker) == "true" &&
-		r.Header.Get(xhttp.AmzBucketReplicationStatus) == replication.Replica.String()
-}
-
+// guardDelete lets a replicated delete marker fail if its ID exists, whatever the account may do.
 func guardDelete(opts *ObjectOptions, r *http.Request) {
-	if onlyAddsMarker(r) && opts.VersionID != "" {
+	if keepVersions && bringsMarker(r) && opts.VersionID != "" {
 		opts.CheckPrecondFn, opts.HasIfMatch = func(ObjectInfo) bool { return true }, false
 	} else if keepVersions {
 		opts.MTime = time.Time{}

@@ -4,8 +4,11 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -56,6 +59,7 @@ func (by writer) may(args policy.Args) bool {
 	}
 	return globalPolicySys.IsAllowed(policy.BucketPolicyArgs{
 		Action: args.Action, BucketName: args.BucketName, ObjectName: args.ObjectName, ConditionValues: args.ConditionValues,
+		Undecided: args.Undecided,
 	})
 }
 
@@ -66,6 +70,41 @@ type objectWrite struct {
 	meta        map[string]string // It has the tags and the storage class, whatever the header says about them.
 	replica     bool              // It says what only another cluster has to say.
 	fanOut      bool
+	dataOnly    bool // Another request has set its tags and its lock, and has needed the permissions for that.
+
+	readings  []reading            // The write is allowed if any choice of them is.
+	undecided policy.ConditionKeys // These values are not the writer's choice.
+	retained  time.Time            // When its retention was set, unless that is now.
+}
+
+var (
+	tagKeys       = policy.ConditionKeys{condition.RequestObjectTag, condition.RequestObjectTagKeys}
+	inheritedKeys = slices.Concat(tagKeys, policy.ConditionKeys{condition.S3XAmzStorageClass})
+	propertyKeys  = slices.Concat(inheritedKeys, policy.ConditionKeys{
+		condition.S3ObjectLockMode, condition.S3ObjectLockLegalHold, condition.S3ObjectLockRetainUntilDate, condition.S3ObjectLockRemainingRetentionDays,
+	})
+	uploadKeys = slices.Concat(propertyKeys, policy.ConditionKeys{
+		condition.S3XAmzServerSideEncryption, condition.S3XAmzServerSideEncryptionCustomerAlgorithm, condition.S3XAmzServerSideEncryptionAwsKmsKeyID,
+	})
+)
+
+// checkedLater returns the condition keys that a handler's first check cannot know. Each of these handlers then calls authorizeWrite.
+func checkedLater(r *http.Request, action policy.Action) policy.ConditionKeys {
+	handler := handlerOf(r)
+	continues := handler == "PutObjectPart" || handler == "CompleteMultipartUpload"
+	switch {
+	case action == policy.ReplicateObjectAction && continues:
+		return slices.Concat(uploadKeys, policy.ConditionKeys{condition.ExistingObjectTag})
+	case action != policy.PutObjectAction:
+		return nil
+	case continues || handler == "CopyObjectPart" || (handler == "PutObject" || handler == "NewMultipartUpload") && replicates(r, action):
+		return uploadKeys
+	case handler == "PutObjectExtract":
+		return propertyKeys
+	case handler == "CopyObject":
+		return inheritedKeys
+	}
+	return nil
 }
 
 // authorizeWrite checks each permission that a write needs. Every way to write an object calls it.
@@ -73,18 +112,34 @@ func authorizeWrite(by writer, write objectWrite) APIErrorCode {
 	if code := checkEncryption(write.header); code != ErrNone {
 		return code
 	}
-	header := write.header.Clone()
+	write.header = write.header.Clone()
 	for _, name := range []string{xhttp.AmzObjectTagging, xhttp.AmzStorageClass} {
-		if header.Del(name); write.meta[name] != "" {
-			header.Set(name, write.meta[name])
+		if write.header.Del(name); write.meta[name] != "" {
+			write.header.Set(name, write.meta[name])
 		}
 	}
+	if isSSECReplica(write.header) {
+		write.header.Set(xhttp.AmzServerSideEncryptionCustomerAlgorithm, xhttp.AmzEncryptionAES)
+	}
+	return by.tryReadings(write, write.readings)
+}
+
+// checkWrite takes all values from the header.
+func (by writer) checkWrite(write objectWrite) APIErrorCode {
+	header := write.header
 	values := by.conditions(header)
-	if write.meta[xhttp.AmzStorageClass] == "" {
+	if header.Get(xhttp.AmzStorageClass) == "" {
 		delete(values, xhttp.AmzStorageClass) // It is from a query that this way ignores.
+	}
+	if until := retentionOf(header).RetainUntilDate.Time; !until.IsZero() && !write.retained.IsZero() {
+		conditionValues(values).addRetentionDays(write.retained, until)
 	}
 
 	args := by.args(policy.PutObjectAction, write.bucket, write.key, values)
+	args.Undecided = write.undecided
+	if write.dataOnly {
+		args.Also = args.Action // It is no change of tags.
+	}
 	if write.fanOut {
 		if deniedByBucket(args) {
 			return refusal(args.Action, write.bucket)
@@ -95,7 +150,7 @@ func authorizeWrite(by writer, write objectWrite) APIErrorCode {
 		return refusal(args.Action, write.bucket)
 	}
 	// s3:PutObject grants the tags of a new object, unless a Deny forbids tagging.
-	if !write.replica && len(values["RequestObjectTagKeys"]) > 0 {
+	if !write.replica && !write.dataOnly && len(values["RequestObjectTagKeys"]) > 0 {
 		if args.Also = policy.PutObjectTaggingAction; !by.may(args) {
 			return refusal(args.Also, write.bucket)
 		}
@@ -108,8 +163,8 @@ func authorizeWrite(by writer, write objectWrite) APIErrorCode {
 		needed bool
 	}{
 		{policy.ReplicateObjectAction, write.replica},
-		{policy.PutObjectRetentionAction, header.Get(xhttp.AmzObjectLockMode) != "" || header.Get(xhttp.AmzObjectLockRetainUntilDate) != ""},
-		{policy.PutObjectLegalHoldAction, objectlock.IsObjectLockLegalHoldRequested(header)},
+		{policy.PutObjectRetentionAction, !write.dataOnly && header.Get(xhttp.AmzObjectLockMode)+header.Get(xhttp.AmzObjectLockRetainUntilDate) != ""},
+		{policy.PutObjectLegalHoldAction, !write.dataOnly && objectlock.IsObjectLockLegalHoldRequested(header)},
 	} {
 		if further.needed && !by.may(by.args(further.action, write.bucket, write.key, values)) {
 			return refusal(further.action, write.bucket)
@@ -137,14 +192,73 @@ func authorizeCopy(ctx context.Context, r *http.Request, header http.Header, sou
 		if source.UserTags != "" && !isDirectiveReplace(r.Header.Get(xhttp.AmzTagDirective)) && !mayReadTags(ctx, r, source) {
 			return ErrAccessDenied
 		}
-		r = withValues(r, func(values conditionValues) { values.setDefault(condition.S3XAmzStorageClass, storageclass.STANDARD) })
+		r = withDefaultClass(r)
 	}
-	return authorizeUpload(ctx, r, header, bucket, key, chosenByCopy(r, source, stored, ontoItself))
+	write := writeOf(r, header, bucket, key, chosenByCopy(r, source, stored, ontoItself))
+	if ontoItself { // What it keeps can still meet a demand.
+		write.readings = append(write.readings,
+			withHeader(xhttp.AmzObjectTagging, stored[xhttp.AmzObjectTagging]),
+			withHeader(xhttp.AmzStorageClass, cmp.Or(stored[xhttp.AmzStorageClass], storageclass.STANDARD)))
+	}
+	return authorizeWrite(writerOf(ctx, r), write)
+}
+
+func withDefaultClass(r *http.Request) *http.Request {
+	return withValues(r, func(values conditionValues) { values.setDefault(condition.S3XAmzStorageClass, storageclass.STANDARD) })
 }
 
 // authorizeUpload is for a request that writes the key of its path. The bucket's default encryption is not yet in the header.
 func authorizeUpload(ctx context.Context, r *http.Request, header http.Header, bucket, key string, meta map[string]string) APIErrorCode {
-	return authorizeWrite(writerOf(ctx, r), objectWrite{bucket: bucket, key: key, header: header, meta: meta, replica: replicates(r, policy.PutObjectAction)})
+	return authorizeWrite(writerOf(ctx, r), writeOf(r, header, bucket, key, meta))
+}
+
+func writeOf(r *http.Request, header http.Header, bucket, key string, meta map[string]string) objectWrite {
+	write := objectWrite{bucket: bucket, key: key, header: header, meta: meta, replica: replicates(r, policy.PutObjectAction)}
+	if isReplicaHeader(header) {
+		retained, _ := time.Parse(time.RFC3339Nano, cmp.Or(header.Get(xhttp.MinIOSourceObjectRetentionTimestamp), header.Get(xhttp.MinIOSourceMTime)))
+		write.readings = slices.Concat(originalReadings(write, retained, true), replicaReadings(header, header.Get(retaggedHeader) != ""))
+	}
+	return write
+}
+
+// authorizePart checks a part or a completion as the request that has begun its upload, which may be another account's.
+func authorizePart(ctx context.Context, r *http.Request, upload MultipartInfo) error {
+	meta := upload.UserDefined
+	write := storedWrite(r.Header, upload.Bucket, upload.Object, meta)
+	write.replica = replicates(r, policy.PutObjectAction)
+	write.readings = originalReadings(write, cmp.Or(stampOf(meta, ObjectLockRetentionTimestamp), upload.Initiated), isReplicaWrite(meta))
+	if isReplicaWrite(meta) {
+		write.readings = append(write.readings, replicaReadings(write.header, write.replica)...)
+	}
+	if authorizeWrite(writerOf(ctx, withDefaultClass(r)), write) != ErrNone {
+		return errAuthentication
+	}
+	return nil
+}
+
+// storedWrite describes the data of an object with this metadata. What the request's header says about the object does not count.
+func storedWrite(request http.Header, bucket, key string, meta map[string]string) objectWrite {
+	header := request.Clone()
+	maps.DeleteFunc(header, func(name string, _ []string) bool {
+		return strings.HasPrefix(name, xhttp.AmzServerSideEncryption) || strings.HasPrefix(name, "X-Amz-Object-Lock-") || strings.HasPrefix(name, "X-Minio-Replication-")
+	})
+	for _, name := range []string{xhttp.AmzObjectLockMode, xhttp.AmzObjectLockRetainUntilDate, xhttp.AmzObjectLockLegalHold} {
+		if value := meta[strings.ToLower(name)]; value != "" {
+			header.Set(name, value)
+		}
+	}
+	switch kind, _ := crypto.IsEncrypted(meta); kind {
+	case crypto.S3:
+		header.Set(xhttp.AmzServerSideEncryption, xhttp.AmzEncryptionAES)
+	case crypto.S3KMS:
+		header.Set(xhttp.AmzServerSideEncryption, xhttp.AmzEncryptionKMS)
+		header.Set(xhttp.AmzServerSideEncryptionKmsID, kmsKeyIDFromMetadata(meta))
+	case crypto.SSEC:
+		header.Set(xhttp.AmzServerSideEncryptionCustomerAlgorithm, xhttp.AmzEncryptionAES)
+	}
+	return objectWrite{bucket: bucket, key: key, header: header, dataOnly: true, meta: map[string]string{
+		xhttp.AmzObjectTagging: meta[xhttp.AmzObjectTagging], xhttp.AmzStorageClass: cmp.Or(meta[xhttp.AmzStorageClass], storageclass.STANDARD),
+	}}
 }
 
 // chosenByCopy returns the tags and the storage class that a copy brings to its key.

@@ -142,10 +142,10 @@ func setRetention(meta map[string]string, mode objectlock.RetMode, until time.Ti
 	meta[strings.ToLower(xhttp.AmzObjectLockRetainUntilDate)] = date
 }
 
-// isReplicaUpdate says whether a copy of this version onto its own key comes from a replication source.
-func isReplicaUpdate(r *http.Request, versionID string) bool {
-	return versionID != "" && versionID == r.Form.Get(xhttp.VersionID) &&
-		r.Header.Get(xhttp.AmzBucketReplicationStatus) == replication.Replica.String() &&
+// isReplicaUpdate says whether a copy is that of a version onto itself, by a replication source.
+func isReplicaUpdate(r *http.Request, bucket, object string) bool {
+	source, versionID := sourceOfCopy(r)
+	return source == bucket+SlashSeparator+object && versionID != "" && versionID == canonicalVersion(r.Form.Get(xhttp.VersionID)) && isReplicaHeader(r.Header) &&
 		isDirectiveReplace(r.Header.Get(xhttp.AmzTagDirective)) && !isDirectiveReplace(r.Header.Get(xhttp.AmzMetadataDirective))
 }
 
@@ -157,10 +157,6 @@ func parseReplicaUpdate(ctx context.Context, r *http.Request, store ObjectLayer,
 	u.tags, u.tagsAt = r.Header.Get(xhttp.AmzObjectTagging), sent(xhttp.MinIOSourceTaggingTimestamp)
 	if _, err := tags.ParseObjectTags(u.tags); err != nil {
 		return u, ErrInvalidRequest
-	}
-	meta := map[string]string{xhttp.AmzObjectTagging: u.tags, xhttp.AmzStorageClass: r.Header.Get(xhttp.AmzStorageClass)}
-	if code = authorizeUpload(ctx, r, r.Header, bucket, object, meta); code != ErrNone {
-		return u, code
 	}
 	mode, until, hold, code := checkPutObjectLockAllowed(ctx, r, bucket, object, store.GetObjectInfo)
 	u.retention = objectlock.ObjectRetention{Mode: mode, RetainUntilDate: until}
@@ -187,8 +183,12 @@ func updateReplica(ctx context.Context, w http.ResponseWriter, r *http.Request, 
 			if err := writerOf(ctx, r).checkStoredTags(r.Header, *stored); err != nil {
 				return ReplicateDecision{}, err
 			}
+			permitted, err := writerOf(ctx, r).limitUpdate(r.Header, *stored, update)
+			if err != nil {
+				return ReplicateDecision{}, err
+			}
 			written = stored.ModTime
-			update.apply(stored.UserDefined, UTCNow())
+			permitted.apply(stored.UserDefined, UTCNow())
 			stored.UserDefined[xhttp.AmzBucketReplicationStatus] = replication.Replica.String()
 			stored.UserDefined[ReservedMetadataPrefixLower+ReplicaStatus] = replication.Replica.String()
 			setStamp(stored.UserDefined, ReplicaTimestamp, UTCNow())

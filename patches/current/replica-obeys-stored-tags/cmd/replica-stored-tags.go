@@ -38,7 +38,8 @@ func guardReplica(ctx context.Context, r *http.Request) context.Context {
 		return ctx
 	}
 	return withReplicaGuard(ctx, func(stored ObjectInfo) error {
-		return writerOf(ctx, r).checkStoredTags(r.Header, stored)
+		by := writerOf(ctx, r)
+		return cmp.Or(by.checkStoredTags(r.Header, stored), by.checkResentRetention(r.Header, stored))
 	})
 }
 

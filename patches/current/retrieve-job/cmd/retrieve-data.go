@@ -22,7 +22,6 @@ import (
 	"github.com/minio/minio/internal/crypto"
 	"github.com/minio/minio/internal/hash"
 	xhttp "github.com/minio/minio/internal/http"
-	"github.com/minio/pkg/v3/policy"
 	"github.com/minio/sio"
 )
 
@@ -109,7 +108,7 @@ func (job *retrieval) describe(ctx context.Context, key string, staged *stagedVe
 		return write, opts, err
 	}
 	job.planReplication(ctx, key, staged, opts)
-	return write, opts, job.allows(policy.PutObjectAction, key, encryption)
+	return write, opts, job.allowsVersion(key, encryption, opts)
 }
 
 // changesLater says whether this metadata can change after the upload: tags, locks, their times, and the replication status.

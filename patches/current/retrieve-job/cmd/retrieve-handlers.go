@@ -8,6 +8,7 @@ import (
 	"crypto/tls"
 	"encoding/json"
 	"errors"
+	"maps"
 	"net"
 	"net/http"
 	"time"
@@ -257,4 +258,19 @@ func (job *retrieval) allows(action policy.Action, key string, header http.Heade
 		return nil
 	}
 	return errors.New("the account's policy, or a Deny in the bucket policy, forbids " + string(action))
+}
+
+// allowsVersion admits a version by its encryption alone, or else as a replica: the bucket's policy may demand its tags, class or lock.
+func (job *retrieval) allowsVersion(key string, encryption http.Header, version ObjectOptions) error {
+	err := job.allows(policy.PutObjectAction, key, encryption)
+	if err == nil {
+		return nil
+	}
+	write := storedWrite(job.request.Header, job.Bucket, key, version.UserDefined)
+	maps.Copy(write.header, encryption)
+	write.readings = append(originalReadings(write, version.MTime, true), replicaReadings(write.header, true)...)
+	if authorizeWrite(newWriter(job.request, job.caller, job.caller.AccessKey == globalActiveCred.AccessKey), write) != ErrNone {
+		return err
+	}
+	return nil
 }
