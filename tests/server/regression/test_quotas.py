@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import random
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -14,15 +16,18 @@ import pytest
 
 from tests.server.regression.ways import ADMIN, JOB_FAILED, WAYS, Write
 from tests.support.builds import released
-from tests.support.drives import fill
+from tests.support.drives import fill, injected
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, Nodes
+from tests.support.replicas import other_site, replicate
 from tests.support.s3 import must
 from tests.support.waiting import eventually, until
 
 pytestmark = pytest.mark.nightly
-OLD = {"fails_on": "1.5.0"}
+OLD, NEW = {"fails_on": "1.5.0"}, {"fails_on": "2.0.0"}
 KB, MIB = 1000, 1 << 20
+PART = bytes(5 * MIB)
+PART_ETAG = hashlib.md5(PART, usedforsecurity=False).hexdigest()
 # What a node has seen of the others is at most this many seconds old.
 LAG = 1
 
@@ -77,20 +82,121 @@ def test_each_way_to_write_fills_the_quota_and_then_is_refused(nodes: Nodes) -> 
     }
 
 
-@fixed_by("exact-quotas", **OLD)
-def test_parts_count_until_their_upload_ends(nodes: Nodes) -> None:
-    bucket = limit(nodes, nodes.bucket(), 12 * MIB)
-    path, part = f"{bucket}/large", bytes(5 * MIB)
-    for ending in ("abort", "complete"):
-        upload = nodes.begin_upload(1, path)
-        parts = [nodes.upload_part(node, path, upload, node, part) for node in nodes.all]
-        assert [answer.status for answer in parts] == [200, 200, 400]
-        assert nodes.upload_part(1, path, upload, 1, part).status == 200
-        assert room_is(nodes, bucket, 2 * MIB)
-        if ending == "abort":
-            must(nodes.delete(3, path, uploadId=upload))
-    assert nodes.complete_upload(3, path, upload, parts[0].etag, parts[1].etag).status == 200
+def send_parts(nodes: Nodes, path: str, upload: str, count: int) -> list[int]:
+    """Send parts of 5 MiB, each through the next node, and return their statuses."""
+    return [
+        nodes.upload_part(1 + number % 3, path, upload, number, PART).status
+        for number in range(1, count + 1)
+    ]
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_upload_is_refused_at_the_first_part_that_cannot_fit(nodes: Nodes) -> None:
+    bucket = limit(nodes, nodes.bucket(), 16 * MIB)
+    must(nodes.put(1, f"{bucket}/stored", bytes(4 * MIB)))
+    upload = nodes.begin_upload(1, path := f"{bucket}/large")
+    assert send_parts(nodes, path, upload, 3) == [200, 200, 400]
+    # A client retries a part through any node.
+    assert [nodes.upload_part(node, path, upload, 1, PART).status for node in nodes.all] == [
+        200
+    ] * 3
+    assert room_is(nodes, bucket, 12 * MIB)
+    assert nodes.complete_upload(3, path, upload, PART_ETAG, PART_ETAG).status == 200
     assert room_is(nodes, bucket, 2 * MIB)
+
+
+@pytest.mark.parametrize("keys", ["ab", "aa"], ids=["two keys", "one key"])
+@fixed_by("exact-quotas", **OLD)
+def test_unfinished_uploads_together_stay_below_the_quota(nodes: Nodes, keys: str) -> None:
+    bucket = limit(nodes, nodes.bucket(), 16 * MIB)
+    first, second = ((f"{bucket}/{key}", nodes.begin_upload(1, f"{bucket}/{key}")) for key in keys)
+    assert send_parts(nodes, *first, 2) + send_parts(nodes, *second, 2) == [200, 200, 200, 400]
+    must(nodes.delete(3, first[0], uploadId=first[1]))
+    assert send_parts(nodes, *second, 3) == [200] * 3
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_parallel_overwrites_in_parts_need_room_only_for_their_growth(nodes: Nodes) -> None:
+    bucket = limit(nodes, nodes.bucket(), 21 * MIB)
+    uploads = {path: nodes.begin_upload(1, path) for path in (f"{bucket}/a", f"{bucket}/b")}
+    for path in uploads:
+        must(nodes.put(1, path, PART * 2))
+    assert [send_parts(nodes, *upload, 2) for upload in uploads.items()] == [[200, 200]] * 2
+    assert room_is(nodes, bucket, MIB)
+    for path, upload in uploads.items():
+        assert nodes.complete_upload(2, path, upload, PART_ETAG, PART_ETAG).status == 200
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_uploads_that_fill_the_quota_complete_side_by_side(nodes: Nodes) -> None:
+    bucket = limit(nodes, nodes.bucket(), 3 * len(PART))
+
+    def upload(node: int, pause: float) -> int:
+        upload = nodes.begin_upload(node, path := f"{bucket}/{node}")
+        sent = nodes.upload_part(node, path, upload, 1, PART)
+        together.wait()
+        time.sleep(pause * node)
+        return max(sent.status, nodes.complete_upload(node, path, upload, PART_ETAG).status)
+
+    together = threading.Barrier(3, timeout=60)
+    with ThreadPoolExecutor(3) as pool:
+        for turn in range(15):
+            assert list(pool.map(upload, nodes.all, [0.004 * (turn % 5)] * 3)) == [200] * 3
+            must(nodes.delete_all(1, bucket, [(str(node), "") for node in nodes.all]))
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_write_waits_for_a_slow_commit_and_is_refused_only_without_room(nodes: Nodes) -> None:
+    bucket = limit(nodes, nodes.bucket(), 300 * KB)
+    for name, size, status in (("fits", 100 * KB, 200), ("too-large", 100 * KB + 1, 400)):
+        # Two drives have the version, and its commit still runs.
+        with (
+            injected(
+                nodes,
+                3,
+                "mkdirat,renameat,renameat2:delay_enter=4s",
+                nodes.file(3, f"{bucket}/slow"),
+            ),
+            ThreadPoolExecutor() as pool,
+        ):
+            running = pool.submit(nodes.put, 1, f"{bucket}/slow", bytes(200 * KB))
+            until("the commit", nodes.file(1, f"{bucket}/slow/xl.meta").exists)
+            assert nodes.put(2, f"{bucket}/{name}", bytes(size)).status == status
+            must(running.result())
+        must(nodes.delete_all(1, bucket, [("slow", ""), (name, "")]))
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_unlisted_upload_of_a_replica_takes_no_room(nodes: Nodes) -> None:
+    bucket = limit(nodes, nodes.bucket(), 12 * MIB)
+    path, replica = f"{bucket}/key", {"x-minio-source-etag": "0" * 32}
+    for _attempt in range(2):
+        begun = must(nodes.request(1, "POST", path, {"uploads": ""}, replica))
+        assert send_parts(nodes, path, begun.one("UploadId"), 2) == [200, 200]
+    assert nodes.get(1, bucket, uploads="").all("UploadId") == []
+    assert room_is(nodes, bucket, 12 * MIB)
+    assert send_parts(nodes, path, nodes.begin_upload(1, path), 3) == [200, 200, 400]
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_new_bucket_does_not_pay_for_the_parts_of_its_predecessor(nodes: Nodes) -> None:
+    path = f"{(bucket := nodes.bucket())}/key"
+    for _life in range(2):
+        limit(nodes, bucket, 12 * MIB)
+        assert send_parts(nodes, path, nodes.begin_upload(1, path), 3) == [200, 200, 400]
+        must(nodes.delete(1, bucket))
+        must(nodes.put(1, bucket, b""))
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_delete_frees_its_room_before_it_is_replicated(nodes: Nodes) -> None:
+    with other_site(nodes) as site:
+        bucket = limit(nodes, replicate(nodes, site), 100 * KB)
+        version = must(nodes.put(1, f"{bucket}/key", bytes(90 * KB))).version
+        until("the replica", lambda: site.get(1, f"{bucket}/key").status == 200)
+        site.kill(1)
+        must(nodes.delete(1, f"{bucket}/key", versionId=version))
+        assert room_is(nodes, bucket, 100 * KB)
 
 
 @fixed_by("exact-quotas", **OLD)
@@ -229,3 +335,18 @@ def test_quota_counts_the_writes_of_an_older_node(nodes: Nodes) -> None:
     bucket = limit(nodes, nodes.bucket(), 500 * KB)
     must(nodes.put(1, f"{bucket}/first", bytes(200 * KB)))
     assert room_is(nodes, bucket, 300 * KB)
+
+
+@fixed_by("exact-quotas", own=True, passes_unpatched=True)
+def test_nodes_of_the_last_release_and_of_this_build_share_a_quota(nodes: Nodes) -> None:
+    current = nodes.executable
+    nodes.restart(released("2.0.0"))
+    nodes.stop(2, 3)
+    nodes.executable = current
+    nodes.start(2, 3)
+    bucket = limit(nodes, nodes.bucket(), 17 * MIB)
+    upload = nodes.begin_upload(1, path := f"{bucket}/large")
+    assert send_parts(nodes, path, upload, 4) == [200, 200, 200, 400]
+    assert nodes.upload_part(1, path, upload, 4, PART).status == 400
+    assert nodes.complete_upload(2, path, upload, *[PART_ETAG] * 3).status == 200
+    assert all(room_is(nodes, bucket, 2 * MIB, node) for node in nodes.all)

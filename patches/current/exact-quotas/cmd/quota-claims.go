@@ -3,24 +3,17 @@
 
 package cmd
 
-// A write claims its size before its commit. Each node may hand out its share of the room that the last exchange
-// has shown. Any other write waits for the next exchange, in which the claims of all nodes stand in one line.
+// A version claims its size before its commit. Each node may hand out its share of the room that the last exchange
+// has shown. Any other version waits for the next exchange, in which the claims of all nodes stand in one line.
+// Only stored versions are a reason to refuse. Claims and commits may count twice, so they only make a write wait.
 
 import (
 	"cmp"
 	"context"
-	"errors"
 	"sync"
 	"time"
 
 	"github.com/minio/madmin-go/v3"
-)
-
-const (
-	// A write that is being committed may count twice, so a refusal for its sake is repeated.
-	claimRounds = 4
-	// How often a node looks whether an upload has ended without notice, as by expiry.
-	uploadCheckInterval = time.Minute
 )
 
 // quotaOf returns 0 for a bucket without a quota. It reads only memory.
@@ -43,11 +36,6 @@ type quotaClaim struct {
 	Bytes int64
 }
 
-type openUpload struct {
-	parts map[int]int64
-	bytes int64
-}
-
 // bucketQuota is a node's knowledge of one bucket.
 type bucketQuota struct {
 	name  string
@@ -59,16 +47,15 @@ type bucketQuota struct {
 	committing int64
 	committed  int64 // It only grows.
 	seen       int64 // How much of committed the view includes.
-	uploads    map[string]*openUpload
+	moving     int64
+	uploads    map[string]int64
 }
 
-// quotaWrite describes a version or a part that is about to be written.
+// quotaWrite describes a version that is about to be written.
 type quotaWrite struct {
 	bucket, object string
 	versionID      string // It replaces this version, if that exists.
 	bytes          int64
-	uploadID       string // With part 0, it completes this upload.
-	part           int
 }
 
 // rest forgets the view, and says whether nothing else is left.
@@ -85,13 +72,22 @@ func (b *bucketQuota) committedSoFar() int64 {
 	return b.committed
 }
 
-func (b *bucketQuota) lastSets() map[setID]int64 {
+func (b *bucketQuota) lastView() *quotaView {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.view == nil {
-		return nil
+	return b.view
+}
+
+// freshView returns a view that is newer than the call, or nil if the quota has been removed.
+func (b *bucketQuota) freshView(ctx context.Context) (*quotaView, error) {
+	for began := time.Now(); ; {
+		if err := globalQuotas.await(ctx, b.name); err != nil {
+			return nil, err
+		}
+		if view := b.lastView(); view == nil || !view.counting || time.Since(began) > countPatience {
+			return view, nil
+		}
 	}
-	return b.view.sets
 }
 
 func (b *bucketQuota) update(view *quotaView, seen int64) {
@@ -106,12 +102,9 @@ func (b *bucketQuota) report() (report quotaReport) {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	report.Committing, report.Uploads = b.committing, make(map[string]int64, len(b.uploads))
+	report.Committing, report.Moving, report.Uploads = b.committing, b.moving, b.openUploads()
 	for claim := range b.claims {
 		report.Waiting = append(report.Waiting, *claim)
-	}
-	for id, upload := range b.uploads {
-		report.Uploads[id] = upload.bytes
 	}
 	return report
 }
@@ -135,78 +128,76 @@ func (b *bucketQuota) takeShare(quota, bytes int64) bool {
 	return true
 }
 
-// takeTurn decides a claim by the view. credit is what the write frees. The caller holds mu.
-func (b *bucketQuota) takeTurn(quota int64, claim *quotaClaim, credit int64) (fits, final bool) {
-	room := quota - b.view.used
-	if claim.Bytes-credit > room {
-		return false, b.view.committing == 0 && b.committed == b.seen
+// takeTurn admits a claim if it fits beside all commits and earlier claims.
+func (b *bucketQuota) takeTurn(quota int64, claim *quotaClaim) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.view == nil {
+		return false
 	}
-	room -= b.view.committing
+	room, ahead := quota-b.view.used, b.view.committing
 	for _, other := range b.view.waiting {
 		if other.Since.Before(claim.Since) && other.Bytes <= room {
-			room -= other.Bytes
+			ahead += max(other.Bytes, 0)
 		}
 	}
 	// This node's writes are known without an exchange.
-	room = min(room, quota-b.view.used-(b.committed-b.seen)-b.committing)
-	return claim.Bytes-credit <= room, false
+	if claim.Bytes+max(ahead, b.committed-b.seen+b.committing) > room {
+		return false
+	}
+	b.committing += claim.Bytes
+	return true
 }
 
-// counted is how much of a write the view has already. The caller holds mu.
-func (b *bucketQuota) counted(write quotaWrite) int64 {
-	if write.part == 0 {
-		return b.view.uploads[write.uploadID]
+// awaitRoom returns a fresh view whose stored versions leave room for the growth, or nil if the quota has been removed.
+// The drives do not answer at the same instant, so a refusal takes two views.
+func (b *bucketQuota) awaitRoom(ctx context.Context, growth func(*quotaView) int64) (*quotaView, error) {
+	for range 2 {
+		view, err := b.freshView(ctx)
+		if quota := quotaOf(b.name); view == nil || quota == 0 {
+			return nil, err
+		} else if growth(view) <= max(quota-view.used, 0) {
+			return view, nil
+		}
 	}
-	if upload := b.uploads[write.uploadID]; upload != nil {
-		return upload.parts[write.part]
-	}
-	return 0
+	return nil, BucketQuotaExceeded{Bucket: b.name}
 }
 
-// waitInLine admits a write by fresh views, and returns how much it has added to committing.
-func (b *bucketQuota) waitInLine(ctx context.Context, quota int64, write quotaWrite) (held int64, err error) {
-	replaced := replacedBytes(ctx, write)
-	if write.part == 0 && replaced > 0 && write.bytes <= replaced {
+// waitInLine returns how much it has added to committing. The oldest claim waits only for running commits.
+func (b *bucketQuota) waitInLine(ctx context.Context, write quotaWrite) (held int64, err error) {
+	claim := &quotaClaim{Since: UTCNow().Round(0), Bytes: write.growth(ctx)}
+	if claim.Bytes <= 0 {
 		return 0, nil
 	}
-	claim := &quotaClaim{Since: UTCNow().Round(0), Bytes: write.bytes - replaced}
 	b.mu.Lock()
-	defer b.mu.Unlock()
 	b.claims[claim] = true
-	defer delete(b.claims, claim)
-	for round := 0; round < claimRounds; {
-		b.mu.Unlock()
-		err := globalQuotas.await(ctx, b.name)
+	b.mu.Unlock()
+	defer func() {
 		b.mu.Lock()
-		switch {
-		case err != nil:
+		defer b.mu.Unlock()
+		delete(b.claims, claim)
+	}()
+	for {
+		view, err := b.awaitRoom(ctx, func(*quotaView) int64 { return claim.Bytes })
+		if view == nil {
 			return 0, err
-		case b.view == nil:
-			return 0, nil // The quota has been removed.
-		case b.view.counting && time.Since(claim.Since) < countPatience:
-			continue
 		}
-		credit := b.counted(write)
-		fits, final := b.takeTurn(quota, claim, credit)
-		if fits {
-			held = max(claim.Bytes-credit, 0)
-			b.committing += held
-			return held, nil
-		}
-		if round++; final {
-			break
+		if b.takeTurn(quotaOf(b.name), claim) {
+			return claim.Bytes, nil
 		}
 	}
-	return 0, BucketQuotaExceeded{Bucket: b.name}
 }
 
-func replacedBytes(ctx context.Context, write quotaWrite) int64 {
+// growth is what a write adds to its bucket. An unreadable version may be as large as its replacement.
+func (write quotaWrite) growth(ctx context.Context) int64 {
 	opts := ObjectOptions{VersionID: cmp.Or(write.versionID, nullVersionID), NoLock: true, NoAuditLog: true}
-	old, err := newObjectLayerFn().GetObjectInfo(ctx, write.bucket, decodeDirObject(write.object), opts)
-	if err != nil {
+	switch old, err := newObjectLayerFn().GetObjectInfo(ctx, write.bucket, decodeDirObject(write.object), opts); {
+	case err == nil:
+		return write.bytes - logicalSizeOf(old.Size, old.Parts)
+	case isErrReadQuorum(err) && opts.VersionID == nullVersionID:
 		return 0
 	}
-	return logicalSizeOf(old.Size, old.Parts)
+	return write.bytes
 }
 
 func logicalSizeOf(stored int64, parts []ObjectPartInfo) int64 {
@@ -225,7 +216,7 @@ func claimQuota(ctx context.Context, write quotaWrite, opts ObjectOptions) (rele
 	}
 	b, held := globalQuotas.watch(write.bucket), write.bytes
 	if !b.takeShare(quota, held) {
-		if held, err = b.waitInLine(ctx, quota, write); err != nil {
+		if held, err = b.waitInLine(ctx, write); err != nil {
 			return nil, err
 		}
 	}
@@ -234,7 +225,6 @@ func claimQuota(ctx context.Context, write quotaWrite, opts ObjectOptions) (rele
 		defer b.mu.Unlock()
 		if b.committing -= held; *failure == nil {
 			b.committed += held
-			b.addPart(write)
 		}
 	}, nil
 }
@@ -246,16 +236,11 @@ func checkQuota(ctx context.Context, write quotaWrite, opts ObjectOptions) error
 		return nil
 	}
 	b := globalQuotas.watch(write.bucket)
-	b.mu.Lock()
-	likely := b.view != nil && b.view.used+write.bytes <= quota
-	b.mu.Unlock()
-	if likely {
+	if view := b.lastView(); view != nil && view.used+write.bytes <= quota || write.growth(ctx) <= 0 {
 		return nil
 	}
-	held, err := b.waitInLine(ctx, quota, write)
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.committing -= held
+	// Without the key's lock, the replaced version can change.
+	_, err := b.awaitRoom(ctx, func(*quotaView) int64 { return write.growth(ctx) })
 	return err
 }
 
@@ -268,45 +253,17 @@ func checkQuotaOfKey(ctx context.Context, bucket, object string, bytes int64) er
 	return checkQuota(ctx, write, ObjectOptions{})
 }
 
-// addPart counts a part until its upload ends. The caller holds mu.
-func (b *bucketQuota) addPart(write quotaWrite) {
-	if write.part == 0 {
-		return
+// countOnce takes versions off a bucket's size while two pools may have them. Defer its result.
+func countOnce(bucket string, bytes int64) func() {
+	if quotaOf(bucket) == 0 {
+		return func() {}
 	}
-	upload := b.uploads[write.uploadID]
-	if upload == nil {
-		upload = &openUpload{parts: map[int]int64{}}
-		b.uploads[write.uploadID] = upload
-		b.followUpload(write)
-	}
-	upload.bytes += write.bytes - upload.parts[write.part]
-	upload.parts[write.part] = write.bytes
-}
-
-func (b *bucketQuota) followUpload(write quotaWrite) {
-	time.AfterFunc(uploadCheckInterval, func() {
+	b := globalQuotas.watch(bucket)
+	add := func(bytes int64) {
 		b.mu.Lock()
-		_, open := b.uploads[write.uploadID]
-		b.mu.Unlock()
-		if !open {
-			return
-		}
-		_, err := newObjectLayerFn().GetMultipartInfo(GlobalContext, write.bucket, write.object, write.uploadID, ObjectOptions{NoAuditLog: true})
-		if errors.As(err, &InvalidUploadID{}) || isErrBucketNotFound(err) {
-			globalQuotas.endUpload(write.uploadID)
-		} else {
-			b.followUpload(write)
-		}
-	})
-}
-
-// endUpload stops counting the parts that this node has accepted.
-func (e *quotaExchange) endUpload(uploadID string) {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	for _, b := range e.buckets {
-		b.mu.Lock()
-		delete(b.uploads, uploadID)
-		b.mu.Unlock()
+		defer b.mu.Unlock()
+		b.moving += bytes
 	}
+	add(bytes)
+	return func() { add(-bytes) }
 }

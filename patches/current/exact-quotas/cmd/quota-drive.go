@@ -75,6 +75,8 @@ func (x *xlMetaV2) logicalBytes(only ...FileInfo) (bytes int64) {
 		}
 		switch version, err := x.getIdx(i); {
 		case err != nil:
+		case version.ObjectV2 != nil && len(version.ObjectV2.MetaSys[VersionPurgeStatusKey]) > 0:
+			// It is deleted and unlisted, and only waits for the replication of its delete.
 		case version.ObjectV2 != nil:
 			bytes += logicalSize(version.ObjectV2.Size, version.ObjectV2.PartActualSizes)
 		case version.ObjectV1 != nil:

@@ -6,6 +6,7 @@ package cmd
 // A node that takes writes for buckets with a quota asks all nodes for their sizes, in one call for all buckets.
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"io"
@@ -34,20 +35,22 @@ const (
 // quotaReport is what one node knows of one bucket.
 type quotaReport struct {
 	Drives     []driveSize
-	Uploads    map[string]int64 // The parts that it has accepted, by upload ID.
+	Uploads    map[string]int64 // What its parts have added to each upload, by upload ID.
 	Committing int64
+	Moving     int64 // What two pools may have at the moment.
 	Waiting    []quotaClaim
 }
 
 type setID struct{ pool, set int }
 
-// quotaView is the sum of all reports.
+// quotaView is the sum of all reports. It never changes.
 type quotaView struct {
 	sets       map[setID]int64
-	used       int64 // Versions and parts.
+	used       int64 // By stored versions.
 	uploads    map[string]int64
+	parts      int64 // The sum of uploads.
 	committing int64
-	waiting    []quotaClaim // Oldest first.
+	waiting    []quotaClaim
 	nodes      int
 	counting   bool // A count may end in a moment.
 }
@@ -68,7 +71,7 @@ func (e *quotaExchange) watch(bucket string) *bucketQuota {
 	defer e.mu.Unlock()
 	b := e.buckets[bucket]
 	if b == nil {
-		b = &bucketQuota{name: bucket, claims: map[*quotaClaim]bool{}, uploads: map[string]*openUpload{}}
+		b = &bucketQuota{name: bucket, claims: map[*quotaClaim]bool{}, uploads: map[string]int64{}}
 		e.buckets[bucket] = b
 	}
 	if b.asked = time.Now(); !e.running {
@@ -132,23 +135,6 @@ func otherNodes() []*peerRESTClient {
 	return slices.DeleteFunc(slices.Clone(globalNotificationSys.peerClients), func(peer *peerRESTClient) bool { return peer == nil })
 }
 
-// announceEndOfUpload tells all nodes. ctx has ended with the upload's lock, so DeleteUploadID does not wait for them.
-func announceEndOfUpload(ctx context.Context, bucket, uploadID string) {
-	if quotaOf(bucket) == 0 {
-		globalNotificationSys.DeleteUploadID(ctx, uploadID)
-		return
-	}
-	globalQuotas.endUpload(uploadID)
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), exchangeTimeout)
-	defer cancel()
-	peers := otherNodes()
-	g := errgroup.WithNErrs(len(peers))
-	for i, peer := range peers {
-		g.Go(func() error { return peer.DeleteUploadID(ctx, uploadID) }, i)
-	}
-	g.Wait() // A node that has missed it finds out in followUpload.
-}
-
 func exchangeQuotas(buckets []*bucketQuota) {
 	z, started := newObjectLayerFn().(*erasureServerPools)
 	if !started {
@@ -174,12 +160,13 @@ func exchangeQuotas(buckets []*bucketQuota) {
 		for node, answer := range answers {
 			reports[node] = answer[b.name]
 		}
-		b.update(z.sumReports(b.name, reports, b.lastSets()), seen[i])
+		b.update(z.sumReports(b.name, reports, b.lastView()), seen[i])
 	}
 }
 
-// sumReports takes the median of each erasure set, because a drive may have missed changes. last is for silent sets.
-func (z *erasureServerPools) sumReports(bucket string, reports []quotaReport, last map[setID]int64) *quotaView {
+// sumReports takes the lower median of each erasure set, because a drive may have missed changes. last is for silent sets.
+func (z *erasureServerPools) sumReports(bucket string, reports []quotaReport, last *quotaView) *quotaView {
+	last = cmp.Or(last, &quotaView{})
 	view := &quotaView{sets: map[setID]int64{}, uploads: map[string]int64{}, nodes: len(reports)}
 	based, unbased := map[setID][]int64{}, map[setID]int64{}
 	for _, report := range reports {
@@ -193,12 +180,12 @@ func (z *erasureServerPools) sumReports(bucket string, reports []quotaReport, la
 		}
 		for id, bytes := range report.Uploads {
 			view.uploads[id] += bytes
-			view.used += bytes
+			view.parts += bytes
 		}
+		view.used -= report.Moving
 		view.committing += report.Committing
 		view.waiting = append(view.waiting, report.Waiting...)
 	}
-	slices.SortFunc(view.waiting, func(a, b quotaClaim) int { return a.Since.Compare(b.Since) })
 
 	sets := 0
 	for _, pool := range z.serverPools {
@@ -209,9 +196,9 @@ func (z *erasureServerPools) sumReports(bucket string, reports []quotaReport, la
 	})
 	z.eachSet(func(id setID, set *erasureObjects) {
 		sizes := based[id]
-		bytes, known := last[id]
+		bytes, known := last.sets[id]
 		if slices.Sort(sizes); len(sizes) > 0 {
-			bytes, known = sizes[len(sizes)/2], true
+			bytes, known = sizes[(len(sizes)-1)/2], true
 		} else if !known {
 			bytes = scanned()
 		}
@@ -226,6 +213,7 @@ func (z *erasureServerPools) sumReports(bucket string, reports []quotaReport, la
 		view.sets[id] = bytes
 		view.used += bytes
 	})
+	view.used = max(view.used, 0)
 	return view
 }
 

@@ -118,21 +118,11 @@ func (a adminAPIHandlers) RetrieveRoomHandler(w http.ResponseWriter, r *http.Req
 }
 
 func usedOfQuota(ctx context.Context, bucket string) (int64, error) {
-	b := globalQuotas.watch(bucket)
-	for began := time.Now(); ; {
-		if err := globalQuotas.await(ctx, bucket); err != nil {
-			return 0, err
-		}
-		b.mu.Lock()
-		view := b.view
-		b.mu.Unlock()
-		if view == nil {
-			return 0, nil
-		}
-		if !view.counting || time.Since(began) > countPatience {
-			return view.used, nil
-		}
+	view, err := globalQuotas.watch(bucket).freshView(ctx)
+	if view == nil {
+		return 0, err
 	}
+	return view.used, nil
 }
 
 // RetrieveRunHandler - POST (begin), PUT (renew) or DELETE (end) /minio/admin/v3/retrieve-run?id=ID

@@ -87,10 +87,11 @@ func (l *poolListing) send(ctx context.Context, entry metaCacheEntry) bool {
 // run closes the results.
 func (l *poolListing) run(ctx context.Context) error {
 	defer close(l.results)
-	since := time.Now().Add(-moveMargin)
-	if !l.z.movedSince(since) {
-		complete, err := l.walk.each(ctx, l.marker, func(entry metaCacheEntry) bool { return !l.z.movedSince(since) && l.send(ctx, entry) })
-		if err != nil || complete && !l.z.movedSince(since) {
+	since, changes := time.Now().Add(-moveMargin), poolChanges.Load()
+	moved := func() bool { return l.z.movedSince(since) || poolChanges.Load() != changes }
+	if !moved() {
+		complete, err := l.walk.each(ctx, l.marker, func(entry metaCacheEntry) bool { return !moved() && l.send(ctx, entry) })
+		if err != nil || complete && !moved() {
 			return err
 		}
 	}

@@ -140,6 +140,11 @@ func (m *keyMove) run(ctx context.Context) (versions []movingVersion, err error)
 
 	m.intact = make(map[string]bool)
 	versions, _ = m.read(ctx) // A concurrent write can fail this read. finish repeats it under the lock.
+	var bytes int64
+	for _, version := range versions {
+		bytes += logicalSizeOf(version.Size, version.Parts)
+	}
+	defer countOnce(m.bucket, bytes)()
 	for range moveAttempts {
 		copyErr := m.copyData(ctx, versions)
 		err = m.locked(ctx, func(ctx context.Context) (err error) {
