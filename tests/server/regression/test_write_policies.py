@@ -39,8 +39,6 @@ WAYS = {
     if name != "batch_job_in_parts"
 }
 FORMS = {"post_form", "fan_out", "fan_out_form"}
-# One request says all about the object, in the place where a policy's Allow looks first.
-DIRECT = {"put", "conditional_put", "copy", "archive", "replication", *FORMS}
 MODE, HOLD = "x-amz-object-lock-mode", "x-amz-object-lock-legal-hold"
 UNTIL = {"x-amz-object-lock-retain-until-date": "2090-01-01T00:00:00.000Z"}
 LOCK = {MODE: "GOVERNANCE", HOLD: "ON", **UNTIL}
@@ -188,7 +186,10 @@ def test_no_way_stores_what_a_policy_forbids_and_each_stores_what_it_allows(node
                     wrong.append(f"{name}, {shape}: {way} passes")
             for way, (status, stored) in run(good).items():
                 locks = any(header in good[way].asks for header in LOCK)
-                if way in FORMS and locks or "demands" in shape and way not in DIRECT:
+                if way in FORMS and locks or "demands" in shape and way == "batch_job":
+                    continue
+                # This user may not read the key's untagged version.
+                if (name, shape, way) == ("tag", "user demands", "copy_onto_itself"):
                     continue
                 if status != 200 or not stored:
                     wrong.append(f"{name}, {shape}: {way} gets {status}")
