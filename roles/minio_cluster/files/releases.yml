@@ -109,8 +109,9 @@ catalogue:
       - ORACLE1-2027-026
       - ORACLE1-2027-027
       - ORACLE1-2027-028
+      - ORACLE1-2027-029
       - CVE-2025-68470
-    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-221]
 
   - component: server
     distribution: minio
@@ -206,8 +207,9 @@ catalogue:
       - ORACLE1-2027-026
       - ORACLE1-2027-027
       - ORACLE1-2027-028
+      - ORACLE1-2027-029
       - CVE-2025-68470
-    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96]
+    fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-221]
 
   - component: server
     distribution: silo
@@ -234,7 +236,7 @@ catalogue:
                  ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
                  ORACLE1-2027-016, ORACLE1-2027-017, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022,
                  ORACLE1-2027-023, ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
-    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-205, DATA-214, DATA-215]
+    fixed_faults: [DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-205, DATA-214, DATA-215, DATA-221]
 
   - component: server
     distribution: silo
@@ -258,7 +260,7 @@ catalogue:
                  ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
                  ORACLE1-2027-016, ORACLE1-2027-017, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022,
                  ORACLE1-2027-023, ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205, DATA-214, DATA-215]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205, DATA-214, DATA-215, DATA-221]
 
   - component: server
     distribution: silo
@@ -282,7 +284,7 @@ catalogue:
                  ORACLE1-2027-008, ORACLE1-2027-010, ORACLE1-2027-011, ORACLE1-2027-012, ORACLE1-2027-013, ORACLE1-2027-014, ORACLE1-2027-015,
                  ORACLE1-2027-016, ORACLE1-2027-018, ORACLE1-2027-019, ORACLE1-2027-020, ORACLE1-2027-021, ORACLE1-2027-022, ORACLE1-2027-023,
                  ORACLE1-2027-024, ORACLE1-2027-025, ORACLE1-2027-026, ORACLE1-2027-027, ORACLE1-2027-028]
-    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205, DATA-214, DATA-215]
+    fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-204, DATA-205, DATA-214, DATA-215, DATA-221]
 
   - component: server
     distribution: silo
@@ -304,7 +306,7 @@ catalogue:
         member: silo
     advisories: []
     fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-191, DATA-196, DATA-197, DATA-198, DATA-199,
-                   DATA-201, DATA-204, DATA-205, DATA-209, DATA-210, DATA-212, DATA-214, DATA-215, DATA-216, DATA-217]
+                   DATA-201, DATA-204, DATA-205, DATA-209, DATA-210, DATA-212, DATA-214, DATA-215, DATA-216, DATA-217, DATA-221]
 
   - component: server
     distribution: silo
@@ -326,7 +328,7 @@ catalogue:
         member: silo
     advisories: []
     fixed_faults: [DATA-7, DATA-12, DATA-15, DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-191, DATA-196, DATA-197, DATA-198, DATA-199,
-                   DATA-201, DATA-204, DATA-205, DATA-206, DATA-209, DATA-210, DATA-212, DATA-214, DATA-215, DATA-216, DATA-217]
+                   DATA-201, DATA-204, DATA-205, DATA-206, DATA-209, DATA-210, DATA-212, DATA-214, DATA-215, DATA-216, DATA-217, DATA-221]
 
   - component: client
     distribution: minio
@@ -861,6 +863,12 @@ advisories:
     severity: medium
     title: A default encryption without an algorithm stores plain text
     fixed_in: [silo RELEASE.2026-12-16T00-00-00Z]
+    covered_by: []
+  - id: ORACLE1-2027-029
+    aliases: []
+    severity: high
+    title: A rejected upload through the console can end a node, without a login
+    fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
     no_patch: true
@@ -1611,6 +1619,21 @@ integrity_faults:
   - id: DATA-218
     severity: medium
     title: Batch expiry deletes a version that has become current, or a folder
+    fixed_in: []
+    covered_by: []
+  - id: DATA-219
+    severity: medium
+    title: An upload of a replaces /a, and a delete of /a removes a
+    fixed_in: []
+    covered_by: []
+  - id: DATA-220
+    severity: medium
+    title: A forced delete of the folder a/ removes the object a
+    fixed_in: []
+    covered_by: []
+  - id: DATA-221
+    severity: high
+    title: A Deny keeps locks, tags, deletes or objects from the replica
     fixed_in: []
     covered_by: []
 

@@ -1,22 +1,20 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""No operation starves beside busy clients, and a slow download holds up neither reads nor repairs."""
+"""No operation starves beside busy clients, and a download that holds its key delays neither reads nor repairs."""
 
 from __future__ import annotations
 
 import contextlib
-import http.client
 import os
 import select
-import threading
 import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from tests.server.regression.contention import ENVIRONMENT, LIMIT, Request, clients, measure
+from tests.server.regression.downloads import slow_download, without_kept_parts
 from tests.support.drives import differing, missed
 from tests.support.integrity import fixed_by
 from tests.support.nodes import NO_SCANNER, PROBE, Nodes
@@ -29,24 +27,9 @@ LARGE = os.urandom(40 << 20)
 
 
 @contextlib.contextmanager
-def slow_download(nodes: Nodes, key: str) -> Iterator[None]:
-    """Read LARGE slowly until the block ends, and then the rest. The server would drop a reader that pauses."""
-    with nodes.send(1, "GET", key) as connection, ThreadPoolExecutor(1) as pool:
-        response, hurry = http.client.HTTPResponse(connection), threading.Event()
-        response.begin()
-
-        def read() -> bytes:
-            pieces = []
-            while not hurry.wait(0.2):
-                pieces.append(response.read(32 << 10))
-            return b"".join(pieces) + response.read()
-
-        body = pool.submit(read)
-        try:
-            yield
-        finally:
-            hurry.set()
-        assert body.result() == LARGE
+def locking_download(nodes: Nodes, key: str) -> Iterator[None]:
+    with without_kept_parts(nodes), slow_download(nodes, key, LARGE):
+        yield
 
 
 @fixed_by("writers-get-a-turn", fails_on="1.5.0", environment=ENVIRONMENT)
@@ -68,7 +51,7 @@ def test_writer_gets_its_turn_where_half_of_the_lockers_admit_a_reader(nodes: No
 @fixed_by("writers-get-a-turn", passes_unpatched=True)
 def test_reads_pass_a_write_that_waits_for_a_slow_download(nodes: Nodes) -> None:
     must(nodes.put(1, key := f"{nodes.bucket()}/key", LARGE))
-    with slow_download(nodes, key):
+    with locking_download(nodes, key):
         write, end = nodes.send(2, "PUT", key, body=b"new"), time.monotonic() + 8
         while time.monotonic() < end:
             assert nodes.request(3, "HEAD", key, timeout=5).status == 200
@@ -88,13 +71,13 @@ def test_shard_is_rebuilt_during_a_slow_download(nodes: Nodes, healer: str, olde
         if healer == "repair":
             nodes.kill(3)
             must(nodes.put(1, key, LARGE))
-            download.enter_context(slow_download(nodes, key))
+            download.enter_context(locking_download(nodes, key))
             nodes.start(3)
         else:
             # The damage comes after the start of the read, which would queue a repair.
             with missed(nodes, key, 3):
                 must(nodes.put(1, key, LARGE))
-                download.enter_context(slow_download(nodes, key))
+                download.enter_context(locking_download(nodes, key))
             options = b'{"recursive": true, "scanMode": 1}'
             must(nodes.request(1, "POST", f"/minio/admin/v3/heal{bucket}", body=options))
         assert eventually(lambda: not differing(nodes, key))

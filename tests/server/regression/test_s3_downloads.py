@@ -9,8 +9,6 @@ import itertools
 import os
 import random
 import select
-import socket
-import time
 
 import pytest
 
@@ -25,31 +23,7 @@ MIB = 1 << 20
 ONE = {"count": 1, "drives": 3, "fails_on": "1.4.0", "environment": NO_SCANNER}
 
 
-@pytest.mark.parametrize("method", ["PUT", "DELETE"])
-@fixed_by("whole-downloads", fails_on="1.4.0")
-def test_write_waits_for_a_slow_download(nodes: Nodes, method: str) -> None:
-    key, parts = f"{nodes.bucket()}/model", [os.urandom(30 * MIB), b"end"]
-    upload_parts(nodes, key, *parts)
-    download = nodes.send(1, "GET", key)
-    download.recv(1, socket.MSG_PEEK)
-    write = nodes.send(2, method, key, body=b"new" * (method == "PUT"))
-    time.sleep(8)
-    assert receive(download).body == b"".join(parts)
-    assert receive(write, method).status in (200, 204)
-
-
-@fixed_by("whole-downloads", **ONE)
-def test_download_keeps_its_lock_in_its_last_part(nodes: Nodes) -> None:
-    """Otherwise a client that loses its node there resumes with the new object."""
-    must(nodes.put(1, key := f"{nodes.bucket()}/model", body := os.urandom(40 * MIB)))
-    download = nodes.send(1, "GET", key)
-    download.recv(1, socket.MSG_PEEK)
-    write = nodes.send(1, "PUT", key, body=b"new")
-    assert select.select([write], [], [], 3)[0] == []
-    assert (receive(download).body, receive(write, "PUT").status) == (body, 200)
-
-
-@fixed_by("whole-downloads", own=True)
+@fixed_by("kept-downloads", own=True)
 def test_copies_onto_each_other_both_end(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     bodies = {f"{bucket}/{name}": os.urandom(60 * MIB) for name in "ab"}

@@ -71,15 +71,13 @@ def test_part_that_is_sent_again_waits_for_the_completion_in_any_pool(nodes: Nod
             break
     else:
         raise SetupError("no object in the second pool")
-    must(nodes.put(1, key, bytes(32 << 20)))
     upload = nodes.begin_upload(1, key)
     parts = part(nodes.upload_part(1, key, upload, 1, first))
     body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>"
     query = {"uploadId": upload}
     again = nodes.send(1, "PUT", key, query | {"partNumber": "1"}, body=second, only=1)
-    # A download that nobody reads holds the key, so the completion waits with its parts checked.
-    with nodes.send(1, "GET", key) as download:
-        download.recv(1)
+    # The completion waits for the key with its parts checked.
+    with nodes.hold_lock(key):
         assert not answers(again, 1)
         completion = nodes.send(1, "POST", key, query, body=body.encode())
         assert not answers(completion, 2)
