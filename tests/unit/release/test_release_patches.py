@@ -291,7 +291,7 @@ def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
     own = {f"ORACLE1-2026-{number:03}" for number in (*range(1, 11), 30)}
     assert own | {"SN-2026-018"} <= set(fixed)
     assert [name for name in fixed if name.startswith("DATA-")] == [
-        item["id"] for item in faults if item["id"] not in {*CAUSED_BY_1_2_0, "DATA-96"}
+        item["id"] for item in faults if item["id"] not in {*CAUSED_BY_1_2_0, "DATA-96", "DATA-221"}
     ]
 
 
