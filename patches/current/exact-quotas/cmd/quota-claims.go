@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/minio/madmin-go/v3"
+	"github.com/minio/minio/internal/crypto"
 )
 
 // quotaOf returns 0 for a bucket without a quota. It reads only memory.
@@ -193,19 +194,24 @@ func (write quotaWrite) growth(ctx context.Context) int64 {
 	opts := ObjectOptions{VersionID: cmp.Or(write.versionID, nullVersionID), NoLock: true, NoAuditLog: true}
 	switch old, err := newObjectLayerFn().GetObjectInfo(ctx, write.bucket, decodeDirObject(write.object), opts); {
 	case err == nil:
-		return write.bytes - logicalSizeOf(old.Size, old.Parts)
+		return write.bytes - logicalSizeOf(old.UserDefined, old.Size, old.Parts)
 	case isErrReadQuorum(err) && opts.VersionID == nullVersionID:
 		return 0
 	}
 	return write.bytes
 }
 
-func logicalSizeOf(stored int64, parts []ObjectPartInfo) int64 {
-	actual := make([]int64, len(parts))
+func logicalSizeOf(meta map[string]string, stored int64, parts []ObjectPartInfo) int64 {
+	storedParts, actualParts := make([]int64, len(parts)), make([]int64, len(parts))
 	for i, part := range parts {
-		actual[i] = part.ActualSize
+		storedParts[i], actualParts[i] = part.Size, part.ActualSize
 	}
-	return logicalSize(stored, actual)
+	return logicalSize(crypto.SSEC.IsEncrypted(meta), stored, storedParts, actualParts)
+}
+
+// logicalSizeOfBody is for one part, or an object that has one. It is not positive if the size is unknown.
+func logicalSizeOfBody(meta map[string]string, stored, actual int64) int64 {
+	return logicalSizeOf(meta, stored, []ObjectPartInfo{{Size: stored, ActualSize: actual}})
 }
 
 // claimQuota fails with BucketQuotaExceeded, or holds room for a write. Defer release with the write's result.

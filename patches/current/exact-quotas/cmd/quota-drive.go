@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+	"github.com/minio/minio/internal/crypto"
+	"github.com/minio/sio"
 )
 
 const (
@@ -52,8 +54,14 @@ type usageCount struct {
 }
 
 // logicalSize is what a client has uploaded, without compression and encryption.
-func logicalSize(stored int64, actualParts []int64) (size int64) {
-	for _, part := range actualParts {
+func logicalSize(sseC bool, stored int64, storedParts, actualParts []int64) (size int64) {
+	for i, part := range actualParts {
+		// The parts of an SSE-C replica arrive as ciphertext, and record its size.
+		if sseC && i < len(storedParts) && part == storedParts[i] {
+			if plain, err := sio.DecryptedSize(uint64(max(part, 0))); err == nil {
+				part = int64(plain)
+			}
+		}
 		size += max(part, 0)
 	}
 	if size == 0 {
@@ -78,7 +86,9 @@ func (x *xlMetaV2) logicalBytes(only ...FileInfo) (bytes int64) {
 		case version.ObjectV2 != nil && len(version.ObjectV2.MetaSys[VersionPurgeStatusKey]) > 0:
 			// It is deleted and unlisted, and only waits for the replication of its delete.
 		case version.ObjectV2 != nil:
-			bytes += logicalSize(version.ObjectV2.Size, version.ObjectV2.PartActualSizes)
+			object := version.ObjectV2
+			_, sseC := object.MetaSys[crypto.MetaSealedKeySSEC]
+			bytes += logicalSize(sseC, object.Size, object.PartSizes, object.PartActualSizes)
 		case version.ObjectV1 != nil:
 			bytes += version.ObjectV1.Stat.Size
 		}

@@ -37,7 +37,7 @@ func (er erasureObjects) quotaPartOf(bucket, object, uploadID string, upload Fil
 			if err != nil {
 				return 0
 			}
-			return logicalSizeOf(parts[0].Size, parts)
+			return logicalSizeOf(upload.Metadata, parts[0].Size, parts)
 		},
 	}
 }

@@ -40,7 +40,7 @@ func (er erasureObjects) replaceInOtherPools(ctx context.Context, bucket, object
 			continue
 		}
 		if old, err := set.readOneVersion(ctx, bucket, object, nullVersionID); err == nil && !old.Deleted && old.ModTime.Before(modTime) {
-			replaced, bytes = append(replaced, storedVersion{old, set}), bytes+logicalSizeOf(old.Size, old.Parts)
+			replaced, bytes = append(replaced, storedVersion{old, set}), bytes+logicalSizeOf(old.Metadata, old.Size, old.Parts)
 		}
 	}
 	if len(replaced) == 0 {

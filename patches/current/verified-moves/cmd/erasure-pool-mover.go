@@ -63,7 +63,7 @@ func (other storedVersion) isResent(source storedVersion) bool {
 		return false
 	}
 	return (isReplicaWrite(other.Metadata) || isReplicaWrite(source.Metadata)) && kept.sealedKey != old.sealedKey &&
-		logicalSizeOf(other.Size, other.Parts) == logicalSizeOf(source.Size, source.Parts)
+		logicalSizeOf(other.Metadata, other.Size, other.Parts) == logicalSizeOf(source.Metadata, source.Size, source.Parts)
 }
 
 // movingVersion is a version in the source, with its replacement in another pool if there is one.
@@ -142,7 +142,7 @@ func (m *keyMove) run(ctx context.Context) (versions []movingVersion, err error)
 	versions, _ = m.read(ctx) // A concurrent write can fail this read. finish repeats it under the lock.
 	var bytes int64
 	for _, version := range versions {
-		bytes += logicalSizeOf(version.Size, version.Parts)
+		bytes += logicalSizeOf(version.Metadata, version.Size, version.Parts)
 	}
 	defer countOnce(m.bucket, bytes)()
 	for range moveAttempts {
