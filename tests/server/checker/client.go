@@ -65,10 +65,7 @@ func query(pairs ...string) url.Values {
 func (c *client) send(n *node, r request) response {
 	ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(r.hangUp, requestTimeout))
 	defer cancel()
-	outgoing, err := http.NewRequestWithContext(ctx, r.method, n.url+r.path+"?"+r.query.Encode(), bytes.NewReader(r.body))
-	must(err)
-	sign(outgoing, r)
-	incoming, err := c.http.Do(outgoing)
+	incoming, err := c.open(ctx, n, r)
 	if err != nil {
 		return response{err: errors.Unwrap(err)}
 	}
@@ -78,6 +75,14 @@ func (c *client) send(n *node, r request) response {
 		return response{err: err}
 	}
 	return response{status: incoming.StatusCode, header: incoming.Header, body: body}
+}
+
+// open returns as soon as the response has begun.
+func (c *client) open(ctx context.Context, n *node, r request) (*http.Response, error) {
+	outgoing, err := http.NewRequestWithContext(ctx, r.method, n.url+r.path+"?"+r.query.Encode(), bytes.NewReader(r.body))
+	must(err)
+	sign(outgoing, r)
+	return c.http.Do(outgoing)
 }
 
 // sign adds the request's headers and an AWS Signature Version 4.

@@ -37,6 +37,7 @@ var faultsByName = map[string]func(*nemesis){
 	"rollback":       (*nemesis).rollback,
 	"rollback-most":  (*nemesis).rollbackMost,
 	"clock-skew":     (*nemesis).clockSkew,
+	"slow-readers":   (*nemesis).slowReaders,
 	"rebalance":      (*nemesis).rebalance,
 	"update":         (*nemesis).update,
 }

@@ -73,6 +73,15 @@ def test_checker_detects_the_faults_of_moves_in_patch_set_1_3_0(check, tmp_path:
 
 
 @pytest.mark.nightly
+@pytest.mark.parametrize("options", ["-layout=3x1", "-layout=2pools -tls -encrypt"])
+def test_slow_readers_hold_up_no_write_and_get_their_version(
+    check, server: str, options: str
+) -> None:
+    output = check(server, "-faults=slow-readers", "-duration=0", "-seed=1", *options.split())
+    assert "3 slow download" in output
+
+
+@pytest.mark.nightly
 def test_long_partition_and_old_snapshots_lose_no_write(check, server: str) -> None:
     check(server, "-faults=long-partition,rollback,rollback-most", "-duration=0", "-seed=1")
 
