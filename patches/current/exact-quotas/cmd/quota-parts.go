@@ -64,7 +64,7 @@ func (p quotaPart) check(ctx context.Context, bytes int64, opts ObjectOptions) e
 		return err
 	}
 	// A bucket above its quota can still replace all that it has.
-	if room := max(quota, view.used) - added; added > 0 && view.parts > room && listedParts(ctx, b.name, view) > room {
+	if room := max(quota, view.used) - added; added > 0 && view.parts > room && p.listedParts(ctx, view) > room {
 		return BucketQuotaExceeded{Bucket: b.name}
 	}
 	return nil
@@ -90,14 +90,19 @@ func (p quotaPart) admit(ctx context.Context, bytes int64, opts ObjectOptions) (
 
 // listedParts is the size of the uploads that a client can list, or 0 if it can list none. All nodes forget the
 // others, which have ended without notice, as by expiry or with an earlier bucket of this name.
-func listedParts(ctx context.Context, bucket string, view *quotaView) (bytes int64) {
+// It leaves out the largest other upload of the key, so that a client can start again after its crash.
+func (p quotaPart) listedParts(ctx context.Context, view *quotaView) (bytes int64) {
+	bucket := p.version.bucket
 	listed, err := newObjectLayerFn().(*erasureServerPools).listUploadsByPrefix(ctx, bucket, "", "", "", "", math.MaxInt)
 	if err != nil {
 		return 0
 	}
-	ended := maps.Clone(view.uploads)
+	ended, abandoned := maps.Clone(view.uploads), int64(0)
 	for _, upload := range listed.Uploads {
 		bytes += ended[upload.UploadID]
+		if upload.Object == p.version.object && upload.UploadID != p.uploadID {
+			abandoned = max(abandoned, ended[upload.UploadID])
+		}
 		delete(ended, upload.UploadID)
 	}
 	go func() {
@@ -105,7 +110,7 @@ func listedParts(ctx context.Context, bucket string, view *quotaView) (bytes int
 			announceEndOfUpload(GlobalContext, bucket, uploadID)
 		}
 	}()
-	return bytes
+	return bytes - abandoned
 }
 
 // openUploads forgets the uploads that must have expired, and returns the others. The caller holds mu.
