@@ -105,14 +105,20 @@ def test_upload_is_refused_at_the_first_part_that_cannot_fit(nodes: Nodes) -> No
     assert room_is(nodes, bucket, 2 * MIB)
 
 
-@pytest.mark.parametrize("keys", ["ab", "aa"], ids=["two keys", "one key"])
 @fixed_by("exact-quotas", **OLD)
-def test_unfinished_uploads_together_stay_below_the_quota(nodes: Nodes, keys: str) -> None:
+def test_unfinished_uploads_together_stay_below_the_quota(nodes: Nodes) -> None:
     bucket = limit(nodes, nodes.bucket(), 16 * MIB)
-    first, second = ((f"{bucket}/{key}", nodes.begin_upload(1, f"{bucket}/{key}")) for key in keys)
+    first, second = ((f"{bucket}/{key}", nodes.begin_upload(1, f"{bucket}/{key}")) for key in "ab")
     assert send_parts(nodes, *first, 2) + send_parts(nodes, *second, 2) == [200, 200, 200, 400]
     must(nodes.delete(3, first[0], uploadId=first[1]))
     assert send_parts(nodes, *second, 3) == [200] * 3
+
+
+@fixed_by("exact-quotas", **NEW)
+def test_abandoned_upload_does_not_block_its_retry(nodes: Nodes) -> None:
+    path = f"{limit(nodes, nodes.bucket(), 16 * MIB)}/key"
+    attempts = [send_parts(nodes, path, nodes.begin_upload(1, path), count) for count in (2, 3, 2)]
+    assert attempts == [[200, 200], [200, 200, 200], [200, 400]]
 
 
 @fixed_by("exact-quotas", **NEW)
