@@ -63,6 +63,8 @@ INTENDED = {
     "TestAPICopyObjectPartHandlerSanity": "SN-2026-011",
     # Its requests of version 2 sign the digest of an empty body.
     "TestPutBucketPolicyHandler": "signed-requests",
+    # It signs the host localhost, and sends its request to example.com.
+    "TestGetObjectLambdaHandler": "signed-requests",
     # It expects that the Resource of a statement about KMS keys is ignored.
     "TestKMSHandlerAdminAPI": "admin-keeps-scope",
 }
@@ -96,11 +98,12 @@ def build_of(wanted: Sequence[str]) -> catalogue.Build:
 
 
 def patched_packages() -> list[str]:
+    """Return the packages in which we edit a file of upstream. Our own packages have none of its tests."""
     places = (
         place.split("@")
         for path in build_of(["all"]).patches
-        for place, _checksum in patches.read(Path(path)).edits
-        if place.endswith(".go")
+        for place, checksum in patches.read(Path(path)).edits
+        if checksum != patches._NO_FILE and place.endswith(".go")
     )
     return sorted(
         {str(PurePosixPath(module, rest.partition("/")[2]).parent) for module, rest in places}
