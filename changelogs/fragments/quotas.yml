@@ -11,5 +11,5 @@ bugfixes:
     left goes with the next overwrite, delete or move of its key.
 minor_changes:
   - >-
-    server - the parts of unfinished uploads no longer take room in a quota from objects. Together they can take the quota's size once more.
+    server - the parts of unfinished uploads no longer take room in a quota from objects. Together they can take up to twice the quota's size.
     An upload that cannot fit is still rejected at its first part that is too much.

@@ -58,7 +58,7 @@ options:
     description:
       - Maximum size of the bucket, in bytes or with a unit such as V(10GiB) or V(10GB). V(10G)
         means V(10GB), as in C(mc). V(0) means no limit.
-      - All versions count. Unfinished uploads can take the same size once more. A burst over
+      - All versions count. Unfinished uploads can take up to twice that size more. A burst over
         several nodes can exceed the limit by one second of traffic.
     type: str
   tags:
