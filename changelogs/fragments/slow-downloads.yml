@@ -7,3 +7,6 @@ bugfixes:
     server - slow downloads in all request slots of a node no longer keep out writes and listings.
   - >-
     server - a long copy no longer fails if its source is overwritten.
+minor_changes:
+  - >-
+    server - uploads of 64 KiB to 1 MiB reuse their buffers, and need less CPU time.

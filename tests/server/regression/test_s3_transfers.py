@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import random
 import select
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -95,6 +96,20 @@ def test_overwrites_of_any_size_leave_no_orphaned_data_directories(nodes: Nodes)
     for node in nodes.all:
         assert [path.name for path in nodes.file(node, key).iterdir()] == ["xl.meta"]
     assert nodes.put(1, "/absent/key", b"x").one("Code") == "NoSuchBucket"
+
+
+@fixed_by("small-objects", passes_unpatched=True)
+def test_parallel_uploads_that_reuse_buffers_keep_their_own_bytes(nodes: Nodes) -> None:
+    bucket = nodes.bucket()
+
+    def stays_whole(seed: int) -> bool:
+        generator = random.Random(seed)
+        content = generator.randbytes(generator.randrange(60_000, 400_000))
+        must(nodes.put(1 + seed % 3, f"{bucket}/{seed}", content))
+        return all(nodes.get(node, f"{bucket}/{seed}").body == content for node in nodes.all)
+
+    with ThreadPoolExecutor(9) as pool:
+        assert all(pool.map(stays_whole, range(90)))
 
 
 @fixed_by("small-objects", passes_unpatched=True)

@@ -13,6 +13,9 @@ const (
 	// The metadata of one version with the largest inline shard.
 	smallMetadataSize = 136 << 10
 
+	// From this size on, a new buffer for each upload makes the garbage collector a noticeable cost.
+	smallestPooledBody = 64 << 10
+
 	// With this parameter, ReadXL returns the whole file if that is small, with the mark as its first byte.
 	storageRESTSmallData = "oracle1-small-data"
 	// No metadata begins with it.
