@@ -170,6 +170,24 @@ def test_copy_onto_the_listed_key_keeps_the_note(nodes: Nodes) -> None:
 
 
 @fixed_by("slash-replaces-nothing", fails_on="2.0.0")
+def test_move_between_two_keys_of_one_object_fails_at_its_copy(nodes: Nodes) -> None:
+    keys, bucket = ("key", "/key", "//key"), nodes.bucket()
+    # A replica has no note of its key.
+    for stored, headers in (*((key, {}) for key in keys), ("key", REPLICA)):
+        must(nodes.delete(1, f"{bucket}/key"))
+        must(nodes.request(1, "PUT", f"{bucket}/{stored}", None, headers, b"first"))
+        for source, target in itertools.permutations(keys, 2):
+            path, copy = f"{bucket}/{target}", {"x-amz-copy-source": f"{bucket}/{source}"}
+            replace = copy | {"x-amz-metadata-directive": "REPLACE"}
+            assert "third key" in nodes.request(1, "PUT", path, None, replace).one("Message")
+            if (begun := nodes.request(1, "POST", path, {"uploads": ""})).status == 200:
+                part = {"uploadId": begun.one("UploadId"), "partNumber": "1"}
+                assert "third key" in nodes.request(1, "PUT", path, part, copy).one("Message")
+        own = {"x_amz_copy_source": f"{bucket}/{stored}", "x_amz_metadata_directive": "REPLACE"}
+        assert nodes.put(1, f"{bucket}/{stored}", b"", **own).status == 200
+
+
+@fixed_by("slash-replaces-nothing", fails_on="2.0.0")
 def test_refusal_names_a_way_out(nodes: Nodes) -> None:
     bucket = nodes.bucket()
     must(nodes.put(1, f"{bucket}//key", b"first"))

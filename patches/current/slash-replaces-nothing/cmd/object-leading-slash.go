@@ -101,6 +101,17 @@ func requestedKey(r *http.Request) string {
 	return key
 }
 
+// checkCopyBetweenSpellings fails for a copy from "a" to "/a" and the like. In a move, the delete that follows
+// would remove the only object.
+func checkCopyBetweenSpellings(r *http.Request, sourceBucket, source, versionID string) error {
+	target := requestedKey(r)
+	if versionID != "" || sourceBucket != mux.Vars(r)["bucket"] || source == target || trimLeadingSlash(source) != trimLeadingSlash(target) {
+		return nil
+	}
+	return InvalidArgument{Bucket: sourceBucket, Object: trimLeadingSlash(target), Err: fmt.Errorf(
+		"%q and %q are one object, so a move would delete it: go through a third key", source, target)}
+}
+
 // memberKey is the key that an archive's member was meant to get. Its name is a path, so "./a" means "a".
 func memberKey(r *http.Request, member os.FileInfo, object string) string {
 	path := r.Header.Get(xhttp.MinIOSnowballPrefix)
