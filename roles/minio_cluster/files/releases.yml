@@ -110,6 +110,8 @@ catalogue:
       - ORACLE1-2027-027
       - ORACLE1-2027-028
       - ORACLE1-2027-029
+      - ORACLE1-2027-030
+      - ORACLE1-2027-031
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-221]
 
@@ -208,6 +210,8 @@ catalogue:
       - ORACLE1-2027-027
       - ORACLE1-2027-028
       - ORACLE1-2027-029
+      - ORACLE1-2027-030
+      - ORACLE1-2027-031
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-221]
 
@@ -868,6 +872,18 @@ advisories:
     aliases: []
     severity: high
     title: A rejected upload through the console can end a node, without a login
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-030
+    aliases: []
+    severity: medium
+    title: An access key or a session can create access keys that outlast it
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-031
+    aliases: []
+    severity: low
+    title: With LDAP, a built-in user from before the switch can still sign requests
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470

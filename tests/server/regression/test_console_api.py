@@ -24,12 +24,12 @@ from tests.support.waiting import until
 
 
 class Console:
-    """Root's session at the console of the first node."""
+    """A session at the console of the first node."""
 
-    def __init__(self, nodes: Nodes) -> None:
+    def __init__(self, nodes: Nodes, keys: tuple[str, str] = ROOT_USER) -> None:
         self.address, self.web = nodes.consoles[1], requests.Session()
         self.web.trust_env = False
-        login = {"accessKey": ROOT_USER[0], "secretKey": ROOT_USER[1]}
+        login = {"accessKey": keys[0], "secretKey": keys[1]}
         until("the login", lambda: listens(self.address) and self.call("POST", "login", login).ok)
 
     def call(self, method: str, path: str, body: Any = None, **options: Any) -> requests.Response:
