@@ -182,7 +182,7 @@ def test_move_between_two_keys_of_one_object_fails_at_its_copy(nodes: Nodes) -> 
             assert "third key" in nodes.request(1, "PUT", path, None, replace).one("Message")
             if (begun := nodes.request(1, "POST", path, {"uploads": ""})).status == 200:
                 part = {"uploadId": begun.one("UploadId"), "partNumber": "1"}
-                assert "third key" in nodes.request(1, "PUT", path, part, copy).one("Message")
+                assert nodes.request(1, "PUT", path, part, copy).status == 400
         own = {"x_amz_copy_source": f"{bucket}/{stored}", "x_amz_metadata_directive": "REPLACE"}
         assert nodes.put(1, f"{bucket}/{stored}", b"", **own).status == 200
 

@@ -94,6 +94,7 @@ def send_parts(nodes: Nodes, path: str, upload: str, count: int) -> list[int]:
 def test_upload_is_refused_at_the_first_part_that_cannot_fit(nodes: Nodes) -> None:
     bucket = limit(nodes, nodes.bucket(), 16 * MIB)
     must(nodes.put(1, f"{bucket}/stored", bytes(4 * MIB)))
+    time.sleep(LAG)  # Until then, each node takes a part for its share of an empty bucket.
     upload = nodes.begin_upload(1, path := f"{bucket}/large")
     assert send_parts(nodes, path, upload, 3) == [200, 200, 400]
     # A client retries a part through any node.

@@ -335,8 +335,8 @@ def test_resync_counts_what_it_could_not_send(nodes: Nodes) -> None:
         bucket = replicate(nodes, site)
         for key in ("good", "refused"):
             arrive(nodes, f"{bucket}/{key}")
-        must(site.set(1, f"{bucket}/refused", "tagging", TAGS % b"other"))
-        deny(site, "s3:PutObject", f"{bucket}/refused")
+        deny(site, "s3:PutObjectTagging", f"{bucket}/refused")
+        must(nodes.set(1, f"{bucket}/refused", "tagging", TAGS % b"other"))
         assert resync(nodes, bucket, site) == (1, 1)
 
 
