@@ -66,6 +66,7 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.written i
     answer,
     duplicates,
 )
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import generations
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.digest import digest
 
 
@@ -100,5 +101,8 @@ class LookupModule(LookupBase):
         if kwargs.get("role"):
             return [{name: resolved[name] for name in specs()[kwargs["role"]]}]
         found = collect(resolved, written)
+        if generations.GENERATIONS in found["values"]:
+            merged = generations.merged(written, self._templar, self._loader)
+            found["values"][generations.GENERATIONS] = merged
         groups, skipped = written.get("groups", {}), written.get("ansible_skip_tags", ())
         return [{**found, "digest": digest(found, groups, skipped)}]

@@ -42,8 +42,11 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.derive import GENERATIONS
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.digest import OWN_ACCOUNTS
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.generations import (
+    GENERATIONS,
+    merged,
+)
 
 OWN = ("root", "encryption", "prometheus", "prometheus-salt", "grafana", "backup")
 _LOOKUP = re.compile(r"""oracle1\.minio\.secret['"]((?:\s*,\s*['"][^'"]*['"])+)""")
@@ -54,7 +57,7 @@ class LookupModule(LookupBase):
         self, terms: Any, variables: Mapping[str, Any] | None = None, **kwargs: Any
     ) -> list[str]:
         variables = variables or {}
-        given = set(map(str, self._templar.template(variables.get(GENERATIONS)) or ()))
+        given = set(map(str, merged(variables, self._templar, self._loader)))
         hosts = variables["groups"]["all"]
         known = {*OWN, *OWN_ACCOUNTS, *map(str, terms), *(f"vpn:{host}" for host in hosts)}
         if given - known:

@@ -27,7 +27,8 @@ LAYERS = {
         "_report": "_common _api _operations",
     },
     "plugin_utils": {
-        **dict.fromkeys(("_common", "_secrets", "_network", "_manifest"), ""),
+        **dict.fromkeys(("_common", "_network", "_manifest"), ""),
+        "_secrets": "_common",
         "_output": "_manifest",
         "_tls": "_secrets _network",
         "_host": "_network",

@@ -15,11 +15,15 @@ import yaml
 from ansible import constants
 from ansible.errors import AnsibleError
 
+from .._common.levels import hosts_file, vars_files
 from .._manifest.manifest_file import Loader
+from .._secrets.generations import GENERATIONS
 from .specs import MANIFEST
 
 # The keys that lead to a value, and where the last one is written.
 Definition = tuple[tuple[str, ...], str]
+# An ignored definition of these leaves a key or an account that should go.
+_ON_ACCESS = frozenset((GENERATIONS, "minio_configure_prune"))
 
 
 def _compose(loader: Any, path: str) -> yaml.Node | None:
@@ -59,29 +63,26 @@ def _variable(keys: Iterable[str]) -> str:
 
 
 def _levels(loader: Any, variables: Mapping[str, Any]) -> Iterator[list[str]]:
-    """Yield lists of files between which Ansible has no precedence but their names."""
-    groups, endings = variables.get("groups", {}), constants.YAML_FILENAME_EXTENSIONS
-    if str(variables.get("inventory_file")).endswith(tuple(endings)):
-        yield [variables["inventory_file"]]
-    sources = [*variables.get("ansible_inventory_sources", ()), variables.get("playbook_dir", "")]
-    folders = {one if os.path.isdir(one) else os.path.dirname(one) for one in sources}
-    for folder in sorted(filter(None, folders)):
-        for kind, names in (("group_vars", groups), ("host_vars", groups.get("all", ()))):
-            for name in names:
-                # Beside the folder `all`, Ansible does not even read all.yml.
-                beside = [os.path.join(folder, kind, name + ending) for ending in endings]
-                read = loader.find_vars_files(os.path.join(folder, kind), name)
-                yield sorted({*read, *filter(os.path.isfile, beside)})
+    groups = variables.get("groups", {})
+    yield hosts_file(variables)
+    yield from vars_files(loader, variables, "group_vars", groups)
+    yield from vars_files(loader, variables, "host_vars", groups.get("all", ()))
+
+
+def _is_overridden(keys: tuple[str, ...], places: list[str]) -> bool:
+    """The key versions of different files are merged."""
+    files = {place.rpartition(":")[0] for place in places}
+    return len(places) > (len(files) if keys[0] == GENERATIONS else 1)
 
 
 def duplicates(loader: Any, variables: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Find what one level defines twice: `problems` in a manifest, `warnings` elsewhere."""
+    """Find what one level defines twice: `problems` if that can leave access, else `warnings`."""
     found: dict[str, list[str]] = {"problems": [], "warnings": []}
     for files in _levels(loader, variables):
         places = defaultdict(list)
         for keys, place in (one for path in files for one in _definitions(loader, path)):
             places[keys].append(place)
-        twice = {keys for keys in places if len(places[keys]) > 1}
+        twice = {keys for keys in places if _is_overridden(keys, places[keys])}
         for keys in sorted(twice):
             if any(keys[:length] in twice for length in range(len(keys))):
                 continue
@@ -91,7 +92,7 @@ def duplicates(loader: Any, variables: Mapping[str, Any]) -> dict[str, list[str]
             )
             if keys[-1] == _variable(keys) != f"{MANIFEST}_file":
                 found["problems"].append(f"{fault}, or rename one, such as {keys[-1]}_team")
-            elif _variable(keys):
+            elif _variable(keys) or _ON_ACCESS.intersection(keys):
                 found["problems"].append(fault)
             elif any(key.startswith("minio_") for key in keys):
                 found["warnings"].append(fault)

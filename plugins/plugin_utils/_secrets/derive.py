@@ -18,15 +18,12 @@ from typing import Any
 from ansible.utils.display import Display
 
 from .former import Files
+from .generations import GENERATIONS, merged
 
 ALPHABET = string.ascii_letters + string.digits
 # Length of a derived secret: the most that MinIO accepts for a service account's secret key.
 LENGTH = 40
-MASTER, CLUSTER, GENERATIONS = (
-    "minio_master_secret",
-    "minio_cluster_name",
-    "minio_secret_generations",
-)
+MASTER, CLUSTER = "minio_master_secret", "minio_cluster_name"
 
 
 def octets(master: str, length: int, *label: Any) -> bytes:
@@ -109,9 +106,7 @@ class Secrets:
 
 def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> Secrets:
     """Create a Secrets object from minio_master_secret and the related Ansible variables."""
-    master, cluster, generations = (
-        templar.template(variables.get(name)) for name in (MASTER, CLUSTER, GENERATIONS)
-    )
+    master, cluster = (templar.template(variables.get(name)) for name in (MASTER, CLUSTER))
     if fault := stray(master):
         Display().warning(
             f"{fault}, which is part of the secret: without it, all credentials and keys differ. "
@@ -120,4 +115,4 @@ def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> S
     # The default cluster name "oracle1" is repeated below, because this code also runs outside the
     # roles, where role defaults are undefined.
     former = Files(variables, templar, loader)
-    return Secrets(master, cluster or "oracle1", generations, former)
+    return Secrets(master, cluster or "oracle1", merged(variables, templar, loader), former)

@@ -22,3 +22,7 @@
 - name: Check the names of the variables on each host
   oracle1.minio.variable_names:
   tags: [always]
+
+- name: Check the names of the variables in spite of --skip-tags always
+  oracle1.minio.variable_names:
+  when: "'always' in ansible_skip_tags"

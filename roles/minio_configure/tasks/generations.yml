@@ -6,4 +6,5 @@
     fail_msg: "{{ __minio_configure_unknown | join('. ') }}"
     success_msg: Each name in minio_secret_generations is a credential
   run_once: true
-  when: minio_secret_generations | length > 0
+  # Reading the manifest's accounts takes time.
+  when: query('oracle1.minio.unknown_generations') | length > 0

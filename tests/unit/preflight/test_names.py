@@ -175,7 +175,14 @@ def test_role_that_skips_the_first_host_refuses_a_typo(refusal, tmp_path):
 
 @pytest.mark.nightly
 @pytest.mark.parametrize(
-    "options", ["--limit=minio2", "--tags=configure", "--skip-tags=preflight", "--check"]
+    "options",
+    [
+        "--limit=minio2",
+        "--tags=configure",
+        "--skip-tags=preflight",
+        "--skip-tags=always",
+        "--check",
+    ],
 )
 def test_partial_run_refuses_a_typo_of_another_host(refusal, options):
     output = refusal("site.yml", options, lb1={"minio_admin_network": ["192.0.2.7/32"]})

@@ -8,8 +8,10 @@ from __future__ import annotations
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultLib, VaultSecret
+from ansible.template import Templar
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import written
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import generations
 
 NAME, ALL = "minio_configure_manifest", "group_vars/all"
 USERS, BUCKETS = (f"{NAME}:\n  {key}: [{{name: hidden}}]\n" for key in ("users", "buckets"))
@@ -25,6 +27,10 @@ def found(folder, files):
         (folder / name).write_bytes(
             VaultLib(SECRETS).encrypt(text) if "vault" in name else text.encode()
         )
+    return written.duplicates(*inventory(folder))
+
+
+def inventory(folder):
     loader, hosts = DataLoader(), str(folder / "hosts.yml")
     loader.set_vault_secrets(SECRETS)
     variables = {
@@ -32,7 +38,7 @@ def found(folder, files):
         "inventory_file": hosts,
         "ansible_inventory_sources": [hosts],
     }
-    return written.duplicates(loader, variables)
+    return loader, variables
 
 
 @pytest.mark.parametrize(
@@ -74,6 +80,35 @@ def test_merged_dictionaries_conflict_only_in_the_same_key(tmp_path, monkeypatch
     monkeypatch.setattr(written.constants, "DEFAULT_HASH_BEHAVIOUR", "merge")
     assert not found(tmp_path, {f"{ALL}/a": USERS, f"{ALL}/b": BUCKETS})["problems"]
     assert found(tmp_path, {f"{ALL}/c": USERS})["problems"]
+
+
+def test_key_versions_of_several_files_are_merged(tmp_path):
+    line = "minio_secret_generations: {%s}\n"
+    files = {
+        f"{ALL}/a.yml": line % "root: 2, 'user:a': 10",
+        f"{ALL}/vault.yml": line % "'user:a': '9', 'user:b': 3",
+        "group_vars/minio_server.yml": line % "'user:c': 2",
+        "group_vars/apps.yml": line % "root: 7",
+        "hosts.yml": "all:\n  vars:\n    " + line % "grafana: 4",
+    }
+    assert found(tmp_path, files) == {"problems": [], "warnings": []}
+    loader, variables = inventory(tmp_path)
+    variables["groups"]["apps"] = ["another"]
+    assert generations.merged(variables | {generations.GENERATIONS: {"root": 1}}, Templar(loader), loader) == {
+        "root": 2, "user:a": 10, "user:b": 3, "user:c": 2, "grafana": 4
+    }  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {f"{ALL}.yml": "minio_secret_generations: {a: 2}\nminio_secret_generations: {b: 2}"},
+        {f"{ALL}.yml": "minio_secret_generations: {a: 3, a: 2}"},
+        dict.fromkeys((f"{ALL}/a", f"{ALL}/b"), "minio_configure_prune: [users]"),
+    ],
+)
+def test_ignored_definition_that_would_leave_access_is_refused(tmp_path, files):
+    assert len(found(tmp_path, files)["problems"]) == 1
 
 
 def test_other_variables_of_the_collection_get_a_warning(tmp_path):
