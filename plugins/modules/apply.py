@@ -47,7 +47,7 @@ options:
         it.
       - An existing account is rotated to the derived key if it has another one, and either
         C(minio_secret_generations) sets a higher key version for the account or
-        C(minio_secret_update) is true.
+        C(minio_secret_update) is true. So is an account whose key came from another master secret.
       - A derived key that was replaced, or whose account was removed, is not set again. The account
         fails, and the error names the key version to write. The cluster remembers these keys in
         policies named C(oracle1-state-retired-*), if the calling account may manage policies and
@@ -58,6 +58,27 @@ options:
     description: Internal. The action plugin passes the fingerprints of the derived keys here.
     type: json
     version_added: 2.0.0
+  review:
+    description: Internal. The role minio_configure passes what RV(leftovers) needs here.
+    type: dict
+    version_added: 3.0.0
+    suboptions:
+      answer:
+        description: The value of C(minio_configure_review).
+        type: str
+        default: ""
+      alias:
+        description: The cluster's name in the commands for C(mc).
+        type: str
+        required: true
+      root_password:
+        description: The password that root has in the inventory.
+        type: str
+        required: true
+      own:
+        description: The secret key of each account of the other roles, by name.
+        type: dict
+        required: true
   secrets_dir:
     description:
       - Directory on the controller with secrets from release 0.1.0, one file per account. They take
@@ -266,6 +287,14 @@ results:
     pruned:
       description: V(true) if the object is not in the manifest and was selected by O(prune).
       type: bool
+leftovers:
+  description: The access that an account whose secret key has ended can have granted, and that the
+    manifest does not list. Each entry has C(kind), C(name), C(access) and the C(commands) that
+    remove it.
+  returned: when the role minio_configure fails for them
+  type: list
+  elements: dict
+  version_added: 3.0.0
 generations:
   description: For each account whose derived key was refused, the key version to write into
     C(minio_secret_generations).

@@ -33,7 +33,10 @@ options:
         V(on_create) never changes an existing account's key. V(always) sends the key and reports a
         change on every run.
       - Comparing the key of a disabled account requires the permission C(admin:ExportIAM). Without
-        it, the key is sent on every run.
+        it, the key is sent on every run, unless it is known as the last one sent.
+      - If somebody has changed the secret key or removed the account since the task last set it,
+        the task fails, because that key may have leaked. Only V(always) sets it again. This needs
+        the permissions to manage policies and C(admin:ServerInfo).
     type: str
     choices: [on_create, when_different, always]
     default: when_different
@@ -129,14 +132,16 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
-from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import rotating
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import (
+    changing_account,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.service_account import (
     SERVICE_ACCOUNT,
 )
 
 
 def main() -> None:
-    run(SERVICE_ACCOUNT, around=rotating)
+    run(SERVICE_ACCOUNT, around=changing_account)
 
 
 if __name__ == "__main__":

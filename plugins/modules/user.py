@@ -36,7 +36,10 @@ options:
         V(on_create) never changes an existing account's key. V(always) sends the key and reports a
         change on every run.
       - Comparing the key of a disabled account requires the permission C(admin:ExportIAM). Without
-        it, the key is sent on every run.
+        it, the key is sent on every run, unless it is known as the last one sent.
+      - If somebody has changed the secret key or removed the account since the task last set it,
+        the task fails, because that key may have leaked. Only V(always) sets it again. This needs
+        the permissions to manage policies and C(admin:ServerInfo).
     type: str
     choices: [on_create, when_different, always]
     default: when_different
@@ -45,7 +48,8 @@ options:
       - Access keys (service accounts) of the user that survive a new secret key. The others are
         removed and its temporary credentials are revoked, because whoever had the old secret key
         could have made them.
-      - In a manifest, the keys that it lists as service accounts also survive.
+      - In a manifest, the keys that it lists as service accounts also survive, if they have its
+        secret key.
     type: list
     elements: str
     version_added: 2.0.0
@@ -138,12 +142,14 @@ requests:
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.run import run
 from ansible_collections.oracle1.minio.plugins.module_utils._resources import generated
-from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import rotating
+from ansible_collections.oracle1.minio.plugins.module_utils._resources.rotation import (
+    changing_account,
+)
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.user import USER
 
 
 def main() -> None:
-    run(USER, generated.leftovers, rotating)
+    run(USER, generated.leftovers, changing_account)
 
 
 if __name__ == "__main__":

@@ -40,6 +40,7 @@ configure minio_configure:
   - [minio_configure_manifest, {buckets: [{name: photos}]}, apply.manifest, '"buckets": [{"name": "photos"']
   - [minio_configure_manifest_file, $PWD/tests/meta/effects_manifest.yml, apply.manifest, '"buckets": [{"name": "from-file"']
   - [minio_configure_unlisted, drift, apply.unlisted, drift, check]
+  - [minio_configure_review, start, apply.review, '"answer": "start"']
   - [minio_configure_prune, [users], apply.prune, [users]]
   - [minio_configure_manifest, {buckets: [{name: photos, replication: [{id: far}]}]}, standby.action, claim]
   - [minio_secret_update, true, apply.manifest, '[{"name": "ocr", "secret_key"', user]
@@ -47,9 +48,9 @@ configure minio_configure:
   - [minio_tls_ca_file, &ca tests/unit/former/released/.pki/ca.crt, apply.ca_content, BEGIN CERTIFICATE, own_tls]
 
 credentials minio_configure:
-  - [minio_credentials, prometheus, debug.msg, '"user": "oracle1", "password"']
-  - [minio_credentials_file, keys.json, copy.dest, $PWD/keys.json]
-  - [minio_credentials_dir, client, host.files, '"path": "$PWD/client/']
+  - [minio_credentials, prometheus, debug.msg, '"user": "oracle1", "password"', account]
+  - [minio_credentials_file, keys.json, copy.dest, $PWD/keys.json, account]
+  - [minio_credentials_dir, client, host.files, '"path": "$PWD/client/', account]
   - [minio_credentials_install_dir, /etc/app, host.files, ca_bundle = /etc/app/, client_dir]
   - [minio_credentials_endpoint, "https://s3.example.com", host.files, "endpoint_url = https://s3.example.com", client_dir]
 

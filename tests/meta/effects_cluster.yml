@@ -73,7 +73,8 @@ no_parity: {vars: {minio_server_parity: 0}}
 two_drives: {vars: {minio_server_drives: [{path: /mnt/minio/drive1}, {path: /mnt/minio/drive2}]}}
 own_tls: {vars: {minio_tls_source: files}}
 user: {vars: {minio_configure_manifest: {users: [{name: ocr}]}}}
-client_dir: {vars: {minio_credentials_dir: /srv/client}}
+account: {vars: {minio_credentials: root}}
+client_dir: {vars: {minio_credentials: root, minio_credentials_dir: /srv/client}}
 check:
   vars: {ansible_check_mode: true}
 receiver: {vars: {minio_prometheus_receivers: [{name: ops, webhook: {url: "https://example.com/hook"}}]}}

@@ -257,7 +257,7 @@ def test_apply_prints_its_progress_in_verbose_mode(server, tmp_path):
 
 
 @pytest.mark.nightly
-def test_new_master_secret_changes_the_keys_of_existing_accounts_only_on_request(server, tmp_path):
+def test_new_master_secret_changes_the_keys_of_adopted_accounts_only_on_request(server, tmp_path):
     task = {
         "oracle1.minio.apply": {
             "derive_secrets": True,
@@ -265,9 +265,12 @@ def test_new_master_secret_changes_the_keys_of_existing_accounts_only_on_request
         }
     }
     old, new = "the first master secret of this test", "the second master secret of this test"
-    for master, update, works in ((old, False, old), (new, False, old), (new, "true", new)):
+    adopted = "a secret that no inventory has"
+    server.mc("admin", "user", "add", "s3", "renewed", adopted)
+    for master, update, works in ((old, False, None), (old, "true", old), (new, False, new)):
         play(tmp_path, [task], server, minio_master_secret=master, minio_secret_update=update)
-        assert server.signs("renewed", derive.secret(works, "oracle1", "user:renewed"))
+        secret = derive.secret(works, "oracle1", "user:renewed") if works else adopted
+        assert server.signs("renewed", secret)
     assert "changed=0" in play(
         tmp_path, [task], server, minio_master_secret=new, minio_secret_update=True
     )

@@ -5,63 +5,20 @@
 
 from __future__ import annotations
 
-import json
-import os
 import re
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
-from tests.modules.test_secrets import OLD, make_key
-from tests.support import ROOT
-from tests.support.collection.credentials import MASTER, secret
+from tests.modules.test_secrets import OLD, client, make_key
+from tests.support.collection.credentials import secret
+from tests.support.collection.operator import CONFIGURE, Operator
 from tests.support.emergencies import lines, section
-from tests.support.network import free_port
-from tests.support.server import Server
+from tests.support.server import Server, running
 
 pytestmark = pytest.mark.nightly
-
-CONFIGURE = "ansible-playbook playbooks/configure.yml -i inventories/prod"
-
-
-class Operator:
-    """A checkout with an inventory whose cluster has only its API."""
-
-    def __init__(self, folder: Path, server: Server) -> None:
-        self.folder = folder
-        (folder / "playbooks").symlink_to(ROOT / "playbooks")
-        (folder / "inventories/prod").mkdir(parents=True)
-        self.variables: dict[str, Any] = {
-            "minio_master_secret": MASTER,
-            "minio_tls_source": "none",
-            "minio_api_endpoint": server.url,
-            "minio_api_access_key": server.access_key,
-            "minio_api_secret_key": server.secret_key,
-        }
-
-    def list_users(self, *users: dict[str, Any]) -> None:
-        self.variables["minio_configure_manifest"] = {"buckets": [{"name": "data"}], "users": users}
-
-    def type(self, command: str, fails: bool = False) -> str:
-        hosts = {"minio1": {"ansible_host": "127.0.0.1", "ansible_port": free_port()}}
-        inventory = {"minio_server": {"hosts": hosts, "vars": self.variables}}
-        (self.folder / "inventories/prod/hosts.json").write_text(json.dumps(inventory))
-        path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
-        done = subprocess.run(
-            ["sh", "-c", command],
-            cwd=self.folder,
-            env={**os.environ, "PATH": path, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        assert bool(done.returncode) is fails, done.stdout + done.stderr
-        return done.stdout + done.stderr
 
 
 @pytest.fixture
@@ -126,3 +83,40 @@ def test_user_with_a_colon_gets_its_whole_name_as_access_key(operator: Operator)
     save = guide("Offboard a user", "credentials")[0][0]
     operator.type(save.replace("billing", "team:app"))
     assert operator.type('. old-key/env && echo "$AWS_ACCESS_KEY_ID"') == "team:app\n"
+
+
+def test_key_versions_of_two_teams_both_count(operator: Operator, server: Server) -> None:
+    operator.list_users({"name": "web"}, {"name": "shop"})
+    operator.type(CONFIGURE)
+    (folder := operator.folder / "inventories/prod/group_vars/all").mkdir(parents=True)
+    for name in ("web", "shop"):
+        (folder / f"{name}.yml").write_text(f'minio_secret_generations: {{"user:{name}": 2}}')
+    operator.type(CONFIGURE)
+    assert all(server.signs(name, secret(f"user:{name}", 2)) for name in ("web", "shop"))
+
+
+def test_review_after_a_leaver_stays_open_until_it_is_accepted(tmp_path: Path) -> None:
+    text = section("An administrator leaves")
+    (leaver,) = yaml.safe_load(re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)[0])["users"]
+    with running(tmp_path / "server") as server:
+        operator, team = Operator(tmp_path, server), {"name": "team", "policies": ["readwrite"]}
+        operator.list_users({"name": "alice", "policies": ["consoleAdmin"]}, team)
+        operator.type(CONFIGURE)
+        server.mc("admin", "user", "add", "s3", "helpdesk", OLD)
+        # The rotation of an account that could grant nothing of this kind passes.
+        operator.variables["minio_secret_generations"] = {"user:team": 2}
+        operator.type(CONFIGURE)
+        operator.list_users(leaver, team)
+        (configure,) = lines(text)
+        for options in (" --check", "", ""):
+            output = operator.type(configure + options, fails=True)
+            assert " /usr/local/bin/mc admin user rm -- oracle1 helpdesk\n" in output
+        accept = re.findall(r" -e minio_configure_review=\S+", output)[0]
+        body = {"accessKey": "erase\x1b[2K", "secretKey": OLD, "targetUser": "team"}
+        client(server).admin("PUT", "add-service-account", body=body, encrypted=True)
+        output = operator.type(configure + accept, fails=True)
+        assert "erase\\u001b[2K" in output and "\x1b[2K" not in output
+        server.mc("admin", "accesskey", "rm", "s3", body["accessKey"])
+        operator.type(configure + accept)
+        assert "Changed nothing" in operator.type(configure) and server.signs("helpdesk", OLD)
+        operator.type(f"{configure} -e minio_configure_review=start", fails=True)

@@ -30,16 +30,19 @@ from .._engine.write import blocked_removal, missing_reference, observe, settle,
 from .._resources import generated
 from .._resources.bucket.rebuilt import expiry_held_back
 from .._resources.bucket.resource import BUCKET
+from .._resources.given import Given
 from .._resources.iam import IDENTITIES
 from .._resources.policy import POLICY
 from .._resources.rotation import rotating
 from . import grants
+from .denials import Denials
 from .derived import Derived
 from .directory import guard_switch, postpone, translate
-from .foreign import Foreign
+from .foreign import Foreign, impostors
 from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
 from .restart import awaited, hold_back, waiting_for
+from .review import REVIEW, Review
 from .snapshot import Snapshot
 from .unlisted import Unlisted
 
@@ -77,6 +80,7 @@ def reconcile(
     progress: Progress,
     pruning: Pruning | None = None,
     derived: Derived | None = None,
+    review: Review | None = None,
 ) -> tuple[list[Outcome], Snapshot]:
     """Read, plan and write all resources of a manifest.
 
@@ -98,9 +102,12 @@ def reconcile(
             outcomes.extend(removals)
 
         source = survey(client, desired, how, pruning.kinds if pruning else ())
+        if derived.names and how != "single" and source.identities is None and not source.notes:
+            source.take_identities()  # It tells which accounts have their derived secret key.
         outcomes = [Outcome(wanted, NOTHING) for wanted in desired]
         translate(source, outcomes)
-        derived.read(source, outcomes)
+        given = Given(client, source, derived.key)
+        derived.read(source, outcomes, given)
         progress.begin("read", len(outcomes))
         each(progress.counted(partial(_plan, source)), outcomes)
         derived.refuse(outcomes)
@@ -120,16 +127,25 @@ def reconcile(
             if outcome.wanted.present
         }
         each(partial(_check_references, source, promised), outcomes)
+        around.enter_context(given.guarding(outcomes, check_mode, derived.credential))
+        if review:
+            review.read(source)
+            remove(review.begin(source, outcomes, given))
+            if not check_mode:
+                review.record(client)
+        denials = Denials(source, outcomes)
+        around.callback(denials.report)
         around.enter_context(expiry_held_back(client, outcomes))
-        around.enter_context(rotating(client, outcomes, check_mode, keep, threads.map))
+        accounts = [*outcomes, *(review.rotated if review else ())]
+        around.enter_context(rotating(client, accounts, check_mode, given, threads.map))
         if check_mode:
             _check_removals(source, outcomes)
-            each(partial(_note, source), outcomes)
-            _postpone(outcomes, waiting)
-            return outcomes, source
-        derived.record(client)
-        progress.begin("written", sum(map(_is_due, outcomes)))
-        for due in _rounds(outcomes):
+        else:
+            derived.record(client)
+            progress.begin("written", sum(map(_is_due, outcomes)))
+        for due in _rounds(outcomes, denials):
+            if check_mode:
+                continue
             # A policy is read again before its removal, with its holders. One survey serves all.
             policies = survey(client, [one.wanted for one in due if _removes_policy(one)], how)
             each(progress.counted(partial(_write, client, policies)), due)
@@ -137,8 +153,11 @@ def reconcile(
             settle(outcome.wanted for outcome in written)
             now = survey(client, [outcome.wanted for outcome in written], how)
             each(partial(_verify, now, client), written)
-        each(partial(_note, client), outcomes)
+        each(partial(_note, source if check_mode else client), outcomes)
         _postpone(outcomes, waiting)
+    if review:
+        review.finish(client, outcomes, check_mode)
+        outcomes += review.rotated
     return outcomes, source
 
 
@@ -160,21 +179,26 @@ def assume_empty(desired: Sequence[Wanted]) -> list[Outcome]:
     return outcomes
 
 
-def _rounds(outcomes: Sequence[Outcome]) -> Iterator[list[Outcome]]:
+def _rounds(outcomes: Sequence[Outcome], denials: Denials) -> Iterator[list[Outcome]]:
     """Yield batches of resources to write in parallel, in dependency order.
 
     A dependency, such as a user's policy, is created first and removed last.
     """
-    order = levels(MANIFEST.values())
-    rounds = [(True, kinds) for kinds in order] + [(False, kinds) for kinds in reversed(order)]
-    for present, kinds in rounds:
-        yield [
+
+    def due(among: Iterable[Outcome], present: bool, kinds: Sequence[str]) -> list[Outcome]:
+        return [
             outcome
-            for outcome in outcomes
+            for outcome in among
             if _is_due(outcome)
             and outcome.wanted.present is present
             and outcome.wanted.resource.kind in kinds
         ]
+
+    order = levels(MANIFEST.values())
+    yield from (denials.first(due(outcomes, True, kinds)) for kinds in order)
+    rest = denials.rest()
+    yield from (due(rest, True, kinds) for kinds in order)
+    yield from (denials.first(due(outcomes, False, kinds)) for kinds in reversed(order))
 
 
 def _is_due(outcome: Outcome) -> bool:
@@ -312,7 +336,8 @@ def options() -> dict[str, dict[str, Any]]:
         "manifest": {"type": "dict", "options": arguments()},
         "manifest_file": {"type": "path"},
         "derive_secrets": {"type": "bool", "default": False, "no_log": False},
-        "derived": {"type": "json"},
+        "derived": {"type": "json", "no_log": True},
+        "review": {"type": "dict", "options": REVIEW},
         "secrets_dir": {"type": "path", "no_log": False},
         "concurrency": {"type": "int", "default": 8},
         "observe": {"type": "str", "choices": ["auto", "bulk", "single"], "default": "auto"},
@@ -333,6 +358,8 @@ def run() -> None:
     foreign = Foreign(params["prune_keep"])
     pruning = Pruning(params["prune"], params["prune_empty"], params["prune_force"], foreign)
     derived = Derived(**json.loads(params.pop("derived") or "{}"))
+    told = params.pop("review")
+    review = Review(**told) if told else None
     refused: dict[str, Any] = {}
     client: Client | None = None
     source: Snapshot | None = None
@@ -344,7 +371,7 @@ def run() -> None:
         pruning.check(desired, params["session_token"])
         try:
             client = connect(module, connections=16)
-            if desired or pruning.kinds or audits:
+            if desired or pruning.kinds or audits or review:
                 client.probe()
         except Unreachable as problem:
             if not (module.check_mode and params["assume_empty_if_unreachable"]):
@@ -363,11 +390,13 @@ def run() -> None:
                 Progress(params["progress_path"]),
                 pruning,
                 derived,
+                review,
             )
             refused = derived.result(client)
             if audits:
                 everything = survey(client, (), params["observe"], PRUNABLE)
-                unlisted = list(Unlisted(everything, outcomes, pruning.keep))
+                looked = Unlisted(everything, outcomes, foreign, impostors(everything, foreign))
+                unlisted = [one.described() for one in looked.findings()]
         for warning in _unknown_buckets(params["manifest"], source, outcomes):
             module.warn(warning)
     except Problem as problem:
@@ -395,7 +424,10 @@ def run() -> None:
     errors = [
         f"{len(failed)} of {len(outcomes)} objects failed: {'; '.join(failed)}" if failed else "",
         pruning.failure,
+        review.failure if review else "",
     ]
+    if review and review.findings:
+        result["leftovers"] = review.result()
     if message := ". ".join(filter(None, errors)):
         module.fail_json(msg=message, **result)
     module.exit_json(**result)

@@ -11,10 +11,11 @@ from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotPossible
-from .._engine.model import Outcome, Plan
+from .._engine.model import Outcome, Plan, Wanted
 from .._engine.source import Source
 from .._resources import exports, retired
 from .._resources.account import Account
+from .._resources.given import Given, who
 
 
 @dataclass
@@ -25,35 +26,53 @@ class Derived:
     implied: those of them whose entry leaves update_secret to the action plugin.
     raised: those of them that have a key version above 1, and update_secret: on_create.
     superseded: the secrets that the inventory has replaced, such as earlier key versions.
+    key: derived from the master secret, for the record of the secret keys that accounts were given.
     """
 
     names: Mapping[str, str] = field(default_factory=dict)
     implied: Collection[str] = ()
     raised: Collection[str] = ()
     superseded: Collection[str] = ()
+    key: str = field(default="", repr=False)
     _retired: set[str] = field(default_factory=set, init=False)
     _refused: dict[str, str] = field(default_factory=dict, init=False)
 
-    def read(self, source: Source, outcomes: Sequence[Outcome]) -> None:
+    def read(self, source: Source, outcomes: Sequence[Outcome], given: Given) -> None:
         """Before the plan: choose the secrets that are compared in spite of on_create.
 
-        These are the retired ones, and those of accounts that still have an earlier key version.
+        These are the retired ones, those of accounts that still have an earlier key version, and
+        those of accounts that are not adopted, but got their secret key from a master secret.
         """
         if self.names or self.superseded:
             self._retired = retired.read(source)
-        suspects = self._retired.intersection(self.implied)
-        accounts = (exports.accounts(source) if self.raised else None) or {}
-        for outcome in outcomes if suspects or accounts else ():
-            mark, there = _fingerprint(outcome), accounts.get(outcome.wanted.name)
-            is_behind = there and exports.fingerprint(there["secretKey"]) in self.superseded
-            if mark in suspects or (mark in self.raised and is_behind):
-                options = {**outcome.wanted.options, "update_secret": "when_different"}
-                outcome.wanted = replace(outcome.wanted, options=options)
+        implied, raised, superseded = map(set, (self.implied, self.raised, self.superseded))
+        accounts = (exports.accounts(source) if raised else None) or {}
+        for outcome in outcomes if implied or accounts else ():
+            wanted = outcome.wanted
+            mark, there = _fingerprint(wanted), accounts.get(wanted.name, {}).get("secretKey", "")
+            if mark in implied:
+                compares = (
+                    mark in self._retired
+                    or given.has_other_master(who(wanted))
+                    or given.gave(who(wanted), wanted.secret)
+                )
+            else:
+                compares = mark in raised and exports.fingerprint(there) in superseded
+            if compares:
+                options = {**wanted.options, "update_secret": "when_different"}
+                outcome.wanted = replace(wanted, options=options)
+
+    def credential(self, wanted: Wanted) -> str:
+        """Return the name of a refused account's derived secret, or "". result() will have it."""
+        name = self.names.get(_fingerprint(wanted), "")
+        if name:
+            self._refused[name] = wanted.name
+        return name
 
     def refuse(self, outcomes: Sequence[Outcome]) -> None:
         """After the plan: fail each account that would get a retired secret."""
         for outcome in (one for one in outcomes if one.plan.send_secret):
-            mark = _fingerprint(outcome)
+            mark = _fingerprint(outcome.wanted)
             if mark in self._retired and mark in self.names:
                 self._refused[self.names[mark]] = outcome.wanted.name
                 outcome.plan = Plan(outcome.plan.before, outcome.plan.before)
@@ -83,7 +102,6 @@ class Derived:
         return {"refused": {"current": current, "retired": sorted(self._retired)}}
 
 
-def _fingerprint(outcome: Outcome) -> str:
-    wanted = outcome.wanted
+def _fingerprint(wanted: Wanted) -> str:
     has_key = isinstance(wanted.resource, Account) and wanted.secret is not None
     return exports.fingerprint(wanted.secret) if has_key else ""

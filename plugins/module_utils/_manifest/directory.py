@@ -31,10 +31,9 @@ from .._resources.policy import POLICY
 from .._resources.policy_attachment import POLICY_ATTACHMENT
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
+from . import shared_keys
+from .shared_keys import NOTHING
 
-# Deny-all statement for the access key of a user without policies. An access key without a policy
-# would inherit all permissions of its owner, the administrator.
-NOTHING = {"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}
 # IAM policy variables that hold the user's name. For a request with an access key, MinIO fills in
 # the name of the key's owner.
 _NAME_KEYS = ("aws:username", "aws:userid", "ldap:username")
@@ -175,13 +174,20 @@ def translate(source: Source, outcomes: Iterable[Outcome]) -> None:
         return
     answer = source.admin("GET", "accountinfo", attempt="identify the calling account")
     owner = answer.json()["AccountName"]
-    policies = _policies(outcome.wanted for outcome in outcomes)
+    policies = _policies(_with_others(source, outcome.wanted) for outcome in outcomes)
     for outcome in users:
         try:
             outcome.wanted = _access_key(outcome.wanted, owner, policies, partial(_stored, source))
         except Problem as problem:
             problem.subject = outcome.wanted.subject
             outcome.error = problem
+
+
+def _with_others(source: Source, wanted: Wanted) -> Wanted:
+    """Give a shared policy the grants that it will have."""
+    if wanted.resource is not POLICY or "join" not in wanted.options:
+        return wanted
+    return replace(wanted, values=POLICY.complete(wanted, observe(source, wanted)))
 
 
 def _has_directory(source: Source) -> bool:
@@ -232,8 +238,11 @@ def _access_key(
         key = want(SERVICE_ACCOUNT, {**entry, "state": "absent"})
         return replace(key, options={**key.options, "built_from": ()})
     names = wanted.values.get("policies", ())
+    shared = "policies" not in wanted.values or not is_whole(
+        wanted.options, "policies_authoritative"
+    )
     statements = [
-        _personal(statement, wanted.name, name)
+        _personal(shared_keys.marked(statement, name) if shared else statement, wanted.name, name)
         for name in names
         for statement in policies.get(name) or stored(name)
     ]
@@ -248,7 +257,18 @@ def _access_key(
             "update_secret": wanted.options.get("update_secret"),
         },
     )
-    return replace(key, options={**key.options, "built_from": names})
+    options = {**key.options, "built_from": names}
+    if shared:
+        earlier = [one for name in names for one in _as_stored(stored, name, wanted.name)]
+        options["join"] = partial(shared_keys.joined, names, earlier)
+    return replace(key, options=options)
+
+
+def _as_stored(stored: Callable[[str], Statements], policy: str, user: str) -> Statements:
+    """Return what a policy has given a user until now. A new one has given nothing."""
+    with contextlib.suppress(NotPossible):
+        return [_personal(statement, user, policy) for statement in stored(policy)]
+    return []
 
 
 def _personal(statement: Mapping[str, Any], user: str, policy: str) -> dict[str, Any]:

@@ -17,6 +17,8 @@ from difflib import get_close_matches
 from typing import Any
 
 from .._api.errors import NotPossible
+from .._engine import canonical
+from .._engine.lists import is_whole
 from .._engine.model import Wanted
 from .._engine.validation import MAX_NAME
 from .._resources.generated import policy_name
@@ -76,7 +78,7 @@ LEVELS = {
 }
 # Placeholder statement for an account that is granted no buckets, because a policy cannot be empty.
 # It denies only the object key "..", which this collection's policies deny anyway.
-_NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
+NO_BUCKETS = {"Sid": "NoBuckets", "Effect": "Deny", "Action": "s3:*", "Resource": f"{ARN}*/.."}
 # A longer policy of a service account needs its 4 KiB for the grants themselves.
 _CROWDED = 3500
 # The search for the nearest name reads all names, so it is done for so many grants only.
@@ -152,7 +154,7 @@ def document(grants: Sequence[Grant], folder_keys: bool = True) -> dict[str, Any
         }
         for (actions, prefix), named in resources.items()
     ]
-    return {"Statement": statements or [_NO_BUCKETS]}
+    return {"Statement": statements or [NO_BUCKETS]}
 
 
 def expand(
@@ -174,7 +176,29 @@ def expand(
         return {**entry, "policy": policy}, None
     name = policy_name(kind, entry["name"])
     attached = {**entry, "policies": [*(entry.get("policies") or []), name]}
-    return attached, {"name": name, "state": entry.get("state"), "policy": policy}
+    shared = {} if is_whole(entry, "policies_authoritative") else {"join": _joined}
+    return attached, {"name": name, "state": entry.get("state"), "policy": policy, **shared}
+
+
+def granted_by(policy: Mapping[str, Any]) -> dict[str, str]:
+    """Return the `buckets` option from which a policy was generated."""
+    levels = {
+        frozenset(f"s3:{one}" for one in access.objects): name for name, access in LEVELS.items()
+    }
+    return {
+        resource.removeprefix(ARN).removesuffix("/*"): levels[frozenset(statement["Action"])]
+        for statement in policy.get("Statement", ())
+        if statement["Effect"] == "Allow" and "Condition" not in statement
+        if frozenset(statement.get("Action", ())) in levels
+        for resource in statement.get("Resource", ())
+        if resource.endswith("/*")
+    }
+
+
+def _joined(stored: Mapping[str, Any], values: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Keep the grants on the buckets and folders that the entry does not name."""
+    places = {**granted_by(stored["policy"]), **granted_by(values["policy"])}
+    return {**values, "policy": canonical.policy(document(parse(places)), principals=False)}
 
 
 def unprotected(entry: Mapping[str, Any], versioned: Container[str]) -> list[str]:

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
@@ -106,7 +107,10 @@ def _desired_and_problems(
     for key, resource in MANIFEST.items():
         for entry in expanded[key]:
             try:
-                desired.append(want(resource, entry))
+                wanted = want(resource, entry)
+                if "join" in entry:
+                    wanted = replace(wanted, options={**wanted.options, "join": entry["join"]})
+                desired.append(wanted)
             except Problem as problem:
                 problems.append(str(problem))
     # An invalid bucket has its own error, and would look unversioned here.
@@ -123,6 +127,7 @@ def _desired_and_problems(
         if number > 1:
             problems.append(f"{subject}: listed {number} times in the manifest: merge the entries")
     problems += _contradictions(desired) + contradictions(desired) + _shared_targets(desired)
+    problems += _granted_and_removed(expanded, desired)
     desired, conflicts = attachments.joined(desired)
     return desired, problems + conflicts
 
@@ -191,6 +196,18 @@ def _contradictions(desired: Sequence[Wanted]) -> list[str]:
     return problems
 
 
+def _granted_and_removed(manifest: Mapping[str, Any], desired: Sequence[Wanted]) -> list[str]:
+    removed = {
+        wanted.name for wanted in desired if wanted.resource is BUCKET and not wanted.present
+    }
+    return [
+        f"{place}: {grants.OPTION} grants {bucket}, which the manifest removes (state: absent): "
+        "remove the grant, or keep that bucket"
+        for bucket, place in (grants.granted(manifest) if removed else {}).items()
+        if bucket in removed
+    ]
+
+
 def _references(wanted: Wanted) -> list[tuple[str, str]]:
     """List the resources that a manifest entry needs, such as a user's policies."""
     after = {wanted.resource.key: wanted.name}
@@ -256,6 +273,12 @@ def _merged(parts: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], 
             # that later validation reports the duplicate.
             result.setdefault(key, []).append(dict(entry))
             seen[key, name] = part, result[key][-1]
+            continue
+        if (first.get("state") == "absent") != (entry.get("state") == "absent"):
+            problems.append(
+                f"{resource.kind} {name}: {home} and {part} contradict each other, because only "
+                "one has state: absent; delete one of the two entries"
+            )
             continue
         problems += [
             f"{resource.kind} {name}: {home} and {part} set different values for {option}; set it "

@@ -26,6 +26,7 @@ from .._engine.write import observe
 from .._resources.bucket.resource import tiers_of
 from .._resources.iam import IDENTITIES
 from .._resources.policy import BUILT_IN
+from .foreign import impostors
 from .manifest import MANIFEST
 
 PRUNABLE = (
@@ -68,6 +69,7 @@ class Pruning:
     force: bool = False
     keep: Container[str] = ()
     kept: list[dict[str, str]] = field(default_factory=list)
+    _impostors: Container[str] = field(default=(), init=False)
 
     @property
     def failure(self) -> str:
@@ -115,6 +117,8 @@ class Pruning:
         """
         own = _own(client, self.kinds)
         self.kept.clear()
+        if {"users", "service_accounts"} & set(self.kinds):
+            self._impostors = impostors(source, self.keep)
         planned = {
             (outcome.wanted.resource.kind, outcome.wanted.name): outcome for outcome in outcomes
         }
@@ -139,7 +143,7 @@ class Pruning:
         keys = {
             who: needs.pop(who)
             for who in sorted(needs.keys() - protected)
-            if who[0] == "service_account" and who[1] not in self.keep
+            if who[0] == "service_account" and not self._is_foreign(who)
         }
         while True:
             # Do not prune a resource that a remaining resource needs, such as a user's policy.
@@ -160,6 +164,10 @@ class Pruning:
                 goes[key] = self._absent("service_accounts", key[1])
         return list(goes.values())
 
+    def _is_foreign(self, who: Object) -> bool:
+        kind, name = who
+        return name in self.keep and not (kind == "service_account" and name in self._impostors)
+
     def _candidates(
         self, source: Source, planned: Mapping[Object, Outcome]
     ) -> dict[Object, Wanted]:
@@ -173,7 +181,7 @@ class Pruning:
                 wanted = self._absent(key, name)
                 candidate = wanted.resource.kind, wanted.name
                 built_in = key == "policies" and wanted.name in BUILT_IN
-                stays = built_in or wanted.name in self.keep
+                stays = built_in or self._is_foreign(candidate)
                 if candidate not in planned and not stays:
                     result[candidate] = wanted
         return result

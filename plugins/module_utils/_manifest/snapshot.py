@@ -29,7 +29,9 @@ from .._resources.exports import fingerprint
 _BY_QUERY = {facet.query: facet for facet in FACETS.values()}
 # Admin API commands whose responses are cached, because many resources of a manifest send the same
 # request.
-_ONCE = frozenset(("tier", "config", "healthinfo", "help-config-kv", "list-config-history-kv"))
+_ONCE = frozenset(
+    ("tier", "config", "healthinfo", "help-config-kv", "list-config-history-kv", "info")
+)
 _SECRETS = frozenset(("secretKey", "sessionToken"))
 
 

@@ -13,6 +13,7 @@ from .._api.client import Client
 from .._engine.plan import want
 from .._engine.progress import Progress
 from .._manifest.apply import reconcile
+from .._resources import given
 from .._resources.group import GROUP
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
@@ -20,6 +21,7 @@ from .._resources.user import USER
 
 def load(client: Client, archive: bytes) -> list[str]:
     """Import a zip archive in the format of export-iam. Return the problems."""
+    given.forget_all(client)
     answer = (
         client.admin("PUT", "import-iam-v2", body=archive, attempt="restore the identities").json()
         or {}

@@ -24,7 +24,7 @@ class Account(Resource):
     secret = "secret_key"
 
     def secret_due(self, wanted: Wanted, observed: Observed) -> bool:
-        return observed.facts.get(DIFFERS, False) is not False
+        return wanted.compares_secret and observed.facts.get(DIFFERS, False) is not False
 
 
 def differs(source: Source, wanted: Wanted, answer: Mapping[str, Any]) -> bool | None:
@@ -32,12 +32,14 @@ def differs(source: Source, wanted: Wanted, answer: Mapping[str, Any]) -> bool |
 
     answer: the server's description of the account. A Snapshot adds the key's fingerprint.
     """
-    if not wanted.compares_secret:
-        return False
+    if wanted.secret is None:
+        return None
     if "fingerprint" in answer:
         return bool(answer["fingerprint"] != exports.fingerprint(wanted.secret))
     if wanted.earlier:
         return wanted.earlier.facts.get(DIFFERS)
+    if not wanted.compares_secret:
+        return None
     account = source.like(access_key=wanted.name, secret_key=wanted.secret, session_token=None)
     try:
         account.s3("GET", attempt="log in with its secret key")

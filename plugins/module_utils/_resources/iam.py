@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import io
 import zipfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Callable
 
 from .._api import limits
@@ -15,6 +15,7 @@ from .._api.client import Client, as_json
 from .._api.errors import Problem, Rejected
 from .._engine import canonical, dn
 from .._engine.lists import is_whole
+from .._engine.model import Observed, Wanted
 from .._engine.source import Source
 
 # The IAM resource types.
@@ -176,6 +177,15 @@ def with_guard(values: Mapping[str, Any], alone: bool = False) -> Mapping[str, A
     return {**values, **unguarded(canonical.policy(document, principals=False), alone)}
 
 
+def completed(wanted: Wanted, observed: Observed | None, alone: bool = False) -> Mapping[str, Any]:
+    """Return the values to write. For a shared list of a manifest, the internal option `join`
+    adds what others have granted."""
+    join = wanted.options.get("join")
+    return with_guard(
+        join(observed.values, wanted.values) if join and observed else wanted.values, alone
+    )
+
+
 def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
     """Drop the `guard` option from an exported entry if it is true (the default) or unused.
 
@@ -187,6 +197,25 @@ def without_guard(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 # -- accounts --------------------------------------------------------------------------------------
+
+
+def everybody(source: Source) -> Collection[str]:
+    """List all users, including the root user, which MinIO's list-users API omits."""
+    query = {"listType": "users-only", "all": "true"}
+    return look_up(source, "list-access-keys-bulk", query, (), "list the users", decrypted=True)
+
+
+def root_name(source: Source) -> str:
+    """Return the name of the root user, or "" if the caller may not find it out."""
+    try:
+        users = look_up(source, "list-users", {}, (), "list the users", decrypted=True) or ()
+        others = set(everybody(source)).difference(users)
+    except Rejected as error:
+        if error.status != 403:
+            raise
+        return ""
+    # A user that was created between the two requests is among them.
+    return others.pop() if len(others) == 1 else ""
 
 
 def set_status(client: Client, kind: str, name: str, status: str) -> None:

@@ -15,15 +15,15 @@ from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted
 from .._engine.resource import Resource
 from .._engine.source import Source
-from . import records
+from . import records, vocabulary
 from .iam import (
     attachments,
+    completed,
     guarded,
     look_up,
     misnamed,
     too_large,
     unguarded,
-    with_guard,
     without_guard,
 )
 
@@ -64,13 +64,14 @@ class Policy(Resource):
     )
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
-        return with_guard(wanted.values)
+        return completed(wanted, observed)
 
     def canonical_name(self, name: str) -> str:
         # Strip surrounding whitespace, as MinIO does when it looks up a policy by name.
         return canonical.stored_name(name.strip())
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
+        vocabulary.check(source, wanted)
         query = {"name": wanted.name, "v": "2"}
         answer = look_up(source, "info-canned-policy", query, ["XMinioAdminNoSuchPolicy"])
         if answer is None:

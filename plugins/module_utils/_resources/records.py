@@ -11,14 +11,17 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from .._api.client import Client
 from .._api.errors import Rejected
+from .._engine.file_lock import turn
 from .._engine.source import Source
+from .exports import fingerprint
 
 PREFIX = "oracle1-state-"
 _ARN = "arn:aws:s3:::oracle1-state/"
+_ITERATIONS = 200_000
 
 
 @contextlib.contextmanager
@@ -38,8 +41,17 @@ def own_name(source: Source, kind: str, scope: str = "") -> str:
     """
     with _if_permitted():
         cluster = source.admin("GET", "info", attempt="identify the cluster").json()["deploymentID"]
-        return f"{kind}-" + hashlib.sha256(f"{cluster} {scope}".encode()).hexdigest()[:16]
+        return name_in(cluster, kind, scope)
     return ""
+
+
+def name_in(deployment: str, kind: str, scope: str = "") -> str:
+    return f"{kind}-" + hashlib.sha256(f"{deployment} {scope}".encode()).hexdigest()[:16]
+
+
+def slow_hash(secret: str, name: str) -> str:
+    """Hash a secret that may be weak for the record of this name."""
+    return hashlib.pbkdf2_hmac("sha256", secret.encode(), name.encode(), _ITERATIONS, 16).hex()
 
 
 def read(source: Source, beginning: str) -> dict[str, set[str]]:
@@ -74,3 +86,32 @@ def remove(client: Client, name: str) -> None:
     with _if_permitted():
         attempt = f"remove the policy {PREFIX}{name}"
         client.admin("DELETE", "remove-canned-policy", {"name": PREFIX + name}, attempt=attempt)
+
+
+def change(
+    client: Client,
+    beginning: str,
+    most: int,
+    added: Iterable[str],
+    goes: Callable[[str], bool] = lambda _entry: False,
+) -> None:
+    """Change a set that is split into records of at most `most` entries.
+
+    A record is named after its content, so parallel runs lose no entry.
+    """
+    with turn(PREFIX + beginning):
+        there = read(client, beginning)
+        merged = {name for name, entries in there.items() if any(map(goes, entries))}
+        new = set(added).difference(*(there[name] for name in there.keys() - merged))
+        if not new and not merged:
+            return
+        merged |= {name for name, entries in there.items() if len(entries) < most}
+        entries = sorted(new | {one for name in merged for one in there[name] if not goes(one)})
+        for at in range(0, len(entries), most):
+            part = entries[at : at + most]
+            name = beginning + fingerprint(" ".join(part))
+            if not write(client, name, part):
+                return
+            merged.discard(name)
+        for name in merged:
+            remove(client, name)

@@ -30,18 +30,5 @@ def read(source: Source) -> set[str]:
 
 
 def add(client: Client, fingerprints: Collection[str]) -> None:
-    """Retire secrets. A record is named after its content, so parallel runs lose no entry."""
-    there = records.read(client, _KIND) if fingerprints else {}
-    new = set(fingerprints).difference(*there.values())
-    if not new:
-        return
-    merged = {name for name, entries in there.items() if len(entries) < _MOST}
-    entries = sorted(new.union(*(there[name] for name in merged)))
-    for at in range(0, len(entries), _MOST):
-        part = entries[at : at + _MOST]
-        name = _KIND + fingerprint(" ".join(part))
-        if not records.write(client, name, part):
-            return
-        merged.discard(name)
-    for name in merged:
-        records.remove(client, name)
+    if fingerprints:
+        records.change(client, _KIND, _MOST, fingerprints)

@@ -10,19 +10,32 @@ keeps the temporary credentials of a removed user, which work again for a new us
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timezone
 from typing import Any
 
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Rejected
 from .._engine import canonical
-from .._engine.model import Outcome
+from .._engine.model import Outcome, Plan
+from .._engine.plan import plan
 from . import exports, retired
 from .account import DIFFERS, Account
+from .given import Given, who
 from .iam import look_up
 from .service_account import SERVICE_ACCOUNT, SITE_REPLICATOR
 from .user import USER
+
+
+@contextlib.contextmanager
+def changing_account(
+    client: Client, outcomes: Sequence[Outcome], check_mode: bool
+) -> Iterator[None]:
+    """Surround the write of the modules user and service_account."""
+    given = Given(client)
+    with given.guarding(outcomes, check_mode), rotating(client, outcomes, check_mode, given):
+        yield
 
 
 @contextlib.contextmanager
@@ -30,34 +43,34 @@ def rotating(
     client: Client,
     outcomes: Sequence[Outcome],
     check_mode: bool,
-    keep: Container[str] = (),
+    given: Given,
     each: Callable[..., Iterable[Any]] = map,
 ) -> Iterator[None]:
     """Surround the writes of these plans. Afterwards the outcomes have their notes and errors.
 
-    keep: access keys that other tasks manage. each: a map() that may work in parallel.
+    each: a map() that may work in parallel.
     """
     due = [one for one in outcomes if isinstance(one.wanted.resource, Account) and not one.error]
-    replaced = [one for one in due if _is_replaced(one)]
+    users = [one for one in due if one.wanted.resource is USER and is_replaced(one)]
     removed = [one for one in due if one.plan.action == "removed"]
-    if not replaced and (check_mode or not removed):
+    if not any(map(is_replaced, due)) and (check_mode or not removed):
         yield
         return
-    listed = {one.wanted.name for one in outcomes if one.wanted.resource is SERVICE_ACCOUNT}
-    users = [one for one in replaced if one.wanted.resource is USER]
-    rotation = _Rotation(client, users, {*listed, client.access_key, SITE_REPLICATOR}, keep)
+    rotation = _Rotation(client, users, outcomes, given)
     for user in users:
         rotation.check_kept(user)
+        rotation.compare_listed(user)
+    replaced = [one for one in due if is_replaced(one)]
     if not check_mode:
         # Before the writes, because the next run could not see what an interrupted one has left.
-        retired.add(client, rotation.fingerprints(replaced, removed))
+        rotation.retire(replaced, removed)
         gone = [one.wanted.name for one in removed if one.wanted.resource is USER]
         list(each(rotation.revoke_tokens, gone))
         list(each(rotation.revoke, users))
     yield
     if not check_mode and users:
         # Until now, the old secret key could make more.
-        rotation.look()
+        rotation.look(written=True)
         done = [one for one in users if not one.error]
         for outcome, problem in zip(done, each(rotation.revoke, done)):
             outcome.error = problem
@@ -66,7 +79,7 @@ def rotating(
             outcome.notes = {**outcome.notes, "rotated": True, **rotation.notes(outcome)}
 
 
-def _is_replaced(outcome: Outcome) -> bool:
+def is_replaced(outcome: Outcome) -> bool:
     differs = outcome.observed is not None and outcome.observed.facts.get(DIFFERS)
     return bool(differs) and outcome.plan.send_secret
 
@@ -75,28 +88,35 @@ class _Rotation:
     """Finds and revokes the access keys and temporary credentials of the rotated users."""
 
     def __init__(
-        self, client: Client, users: Sequence[Outcome], needed: set[str], keep: Container[str]
+        self, client: Client, users: Sequence[Outcome], outcomes: Sequence[Outcome], given: Given
     ) -> None:
-        self._client, self._needed, self._keep = client, needed, keep
+        self._client, self._given = client, given
+        self._listed = {
+            one.wanted.name: one for one in outcomes if one.wanted.resource is SERVICE_ACCOUNT
+        }
         self._tokens = _tokens(client) if users else {}
         self._removed: dict[str, set[str]] = {}
-        self.look()
+        self.look(written=False)
 
-    def look(self) -> None:
+    def look(self, written: bool) -> None:
+        self._written = written
         self._accounts = exports.accounts(self._client)
         self._owned: dict[str, list[str]] = {}
         for name, account in (self._accounts or {}).items():
             self._owned.setdefault(account.get("parent", ""), []).append(name)
 
-    def fingerprints(self, replaced: Sequence[Outcome], removed: Sequence[Outcome]) -> set[str]:
-        """Return the fingerprints of the derived secret keys that stop working."""
-        if self._accounts is None:
-            return set()
-        names = [one.wanted.name for one in (*replaced, *removed)]
-        names += [key for one in replaced for key in self._unlisted(one)]
-        names += [key for one in removed for key in self._owned.get(one.wanted.name, ())]
-        secrets = [self._accounts[name]["secretKey"] for name in names if name in self._accounts]
-        return set(map(retired.if_derived, secrets)) - {""}
+    def retire(self, replaced: Sequence[Outcome], removed: Sequence[Outcome]) -> None:
+        """Record the derived secret keys that stop working, and the accounts that go."""
+        keys = [key for one in removed for key in self._owned.get(one.wanted.name, ())]
+        accounts = self._accounts or {}
+        keys += [key for one in replaced if accounts for key in self._unlisted(one)]
+        names = [one.wanted.name for one in (*replaced, *removed)] + keys
+        secrets = [accounts[name]["secretKey"] for name in names if name in accounts]
+        retired.add(self._client, set(map(retired.if_derived, secrets)) - {""})
+        # A listed or kept key goes because it was changed outside, which stays on record.
+        kept = {key for one in replaced for key in one.wanted.options.get("keep_access_keys") or ()}
+        unlisted = [(SERVICE_ACCOUNT.kind, key) for key in set(keys) - kept - self._listed.keys()]
+        self._given.forget([*(who(one.wanted) for one in removed), *unlisted])
 
     def check_kept(self, outcome: Outcome) -> None:
         """Raise NotPossible if a key that goes may be the one that keep_access_keys means."""
@@ -109,13 +129,51 @@ class _Rotation:
                 subject=outcome.wanted.subject,
             )
 
+    def compare_listed(self, user: Outcome) -> None:
+        """The user could have replaced its listed keys, so each needs the manifest's secret."""
+        for key in filter(self._listed.__contains__, self._owned.get(user.wanted.name, ())):
+            outcome = self._listed[key]
+            wanted, observed = outcome.wanted, outcome.observed
+            if outcome.plan.send_secret or not observed or self._stays(key, kept=True):
+                continue
+            if (
+                outcome.error
+                or wanted.secret is None
+                or self._given.gave(who(wanted), wanted.secret)
+            ):
+                outcome.observed, outcome.plan = None, Plan(outcome.plan.before, {})
+                outcome.error = outcome.error or NotPossible(
+                    "it is removed with the old secret key of its user, because its own was "
+                    "changed outside the manifest: change its secret_key, or raise its key version",
+                    subject=wanted.subject,
+                )
+                continue
+            options = {**wanted.options, "update_secret": "when_different"}
+            outcome.wanted = replace(wanted, options=options)
+            outcome.observed = replace(observed, facts={**observed.facts, DIFFERS: True})
+            outcome.plan = plan(outcome.wanted, outcome.observed)
+
     def _of(self, user: str) -> list[str]:
         return _keys(self._client, user) if self._accounts is None else self._owned.get(user, [])
 
+    def _stays(self, key: str, kept: bool) -> bool:
+        """kept: whether keep_access_keys names it."""
+        listed = self._listed.get(key)
+        if key in (self._client.access_key, SITE_REPLICATOR):
+            return True
+        if self._accounts is None or not (listed or kept):
+            return bool(listed or kept)
+        secret = self._accounts[key]["secretKey"]
+        if listed and not listed.wanted.present:
+            return True  # Its own entry removes it.
+        if listed and listed.wanted.secret is not None:
+            return secret == listed.wanted.secret or (listed.plan.send_secret and not self._written)
+        account = SERVICE_ACCOUNT.kind, key
+        return not self._given.is_readable(account) or self._given.gave(account, secret)
+
     def _unlisted(self, outcome: Outcome) -> list[str]:
-        kept = {*self._needed, *(outcome.wanted.options.get("keep_access_keys") or ())}
-        keys = self._of(outcome.wanted.name)
-        return [key for key in keys if key not in self._keep and key not in kept]
+        kept = outcome.wanted.options.get("keep_access_keys") or ()
+        return [key for key in self._of(outcome.wanted.name) if not self._stays(key, key in kept)]
 
     def revoke_tokens(self, user: str) -> Problem | None:
         query = {"user": user, "fullRevoke": "true"}

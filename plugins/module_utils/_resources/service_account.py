@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
@@ -18,8 +18,9 @@ from .._engine import canonical
 from .._engine.model import Field, Observed, Plan, Wanted, filled
 from .._engine.source import Source
 from .._engine.validation import FILLED, VALUE
+from . import vocabulary
 from .account import DIFFERS, Account, differs
-from .iam import STATUS, guarded, look_up, too_large, unguarded, with_guard, without_guard
+from .iam import STATUS, completed, everybody, guarded, look_up, too_large, unguarded, without_guard
 
 # The expiration date that tells MinIO, in an update request, that a service account never expires.
 NEVER = "1970-01-01T00:00:00Z"
@@ -56,12 +57,13 @@ class ServiceAccount(Account):
     after = ("user",)
 
     def complete(self, wanted: Wanted, observed: Observed | None) -> Mapping[str, Any]:
-        return with_guard(wanted.values, alone=True)
+        return completed(wanted, observed, alone=True)
 
     def canonical_name(self, name: str) -> str:
         return canonical.stored_name(name)
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
+        vocabulary.check(source, wanted)
         account = look_up(
             source,
             "info-service-account",
@@ -133,7 +135,7 @@ class ServiceAccount(Account):
             )
             if user is not None and user.get("status"):
                 return user["status"] == "enabled"
-            return name in _everybody(source) or _in_directory(source, name) is not None
+            return name in everybody(source) or _in_directory(source, name) is not None
         except Rejected as error:
             if error.code == "AccessDenied":
                 return True
@@ -245,17 +247,6 @@ def _in_directory(source: Source, name: str) -> dict[str, Any] | None:
         if "LDAP is not configured" in error.reason:
             return None
         raise
-
-
-def _everybody(source: Source) -> Collection[str]:
-    """List all users, including the root user, which MinIO's list-users API omits."""
-    return source.admin(
-        "GET",
-        "list-access-keys-bulk",
-        {"listType": "users-only", "all": "true"},
-        decrypted=True,
-        attempt="list the users",
-    ).json()
 
 
 def _create(client: Client, name: str, after: Mapping[str, Any], secret: str) -> None:

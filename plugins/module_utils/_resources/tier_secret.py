@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import contextlib
-import hashlib
 import json
 from collections.abc import Iterator
 
@@ -15,7 +14,6 @@ from .._engine.source import Source
 from . import records
 
 _KIND = "tier"
-_ITERATIONS = 200_000
 
 
 def is_recorded(source: Source, tier: str, secret: str) -> bool:
@@ -38,5 +36,4 @@ def recording(client: Client, tier: str, secret: str | None) -> Iterator[None]:
 
 def _fingerprint(client: Client, name: str, secret: str) -> str:
     # With the caller's secret key in it, a reader of the record cannot test guesses.
-    both = json.dumps([client.secret_key, secret]).encode()
-    return hashlib.pbkdf2_hmac("sha256", both, name.encode(), _ITERATIONS, 16).hex()
+    return records.slow_hash(json.dumps([client.secret_key, secret]), name)

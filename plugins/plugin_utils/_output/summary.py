@@ -13,8 +13,9 @@ from typing import Any
 # Prefix of task messages about work that is left for a later run, such as updating a host that is
 # down. The summary at the end of the run repeats these messages.
 PENDING = "Pending: "
-# It also repeats the capacity and the next step after a change of drives or pools.
-REPEATED = (PENDING, "Capacity: ", "Next: ")
+# It also repeats the capacity and the next step after a change of drives or pools, and whose
+# credentials were written.
+REPEATED = (PENDING, "Capacity: ", "Next: ", "Credentials: ")
 MOST = 6
 REMOVED = " (removed)"
 # Modules whose changes the run's summary leaves out, because they are steps towards another change.

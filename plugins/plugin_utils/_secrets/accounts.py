@@ -62,7 +62,13 @@ def described(manifest: Mapping[str, Any], secrets: Secrets) -> dict[str, Any]:
                     raised.append(fingerprint(secret))
             elif secret != entry.get("secret_key") or entry.get("state") == "absent":
                 superseded.add(fingerprint(secret))
-    return {"names": names, "implied": implied, "raised": raised, "superseded": sorted(superseded)}
+    return {
+        "names": names,
+        "implied": implied,
+        "raised": raised,
+        "superseded": sorted(superseded),
+        "key": secrets.get("given", generation=0),
+    }
 
 
 def usable_generation(secrets: Secrets, name: str, current: str, retired: Collection[str]) -> int:

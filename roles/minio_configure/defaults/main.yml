@@ -15,9 +15,13 @@ minio_configure_prune: []
 # What drift.yml does with access that the manifest does not grant: `report` lists it, `drift` also exits with 2, and `ignore` omits it.
 minio_configure_unlisted: report
 
+# After an administrator's secret key has ended, runs fail while there is access that the manifest does not list (docs/emergencies.md).
+# `start` begins such a review by hand, and the code in its error accepts exactly what it lists. Give either with -e.
+minio_configure_review: ""
+
 # The credential that credentials.yml shows, such as `root`, `user:NAME`, `service_account:NAME`,
-# `prometheus`, `grafana`, or `ca` (the CA bundle that clients must trust).
-minio_credentials: root
+# `prometheus`, `grafana`, or `ca` (the CA bundle that clients must trust). Separate several with commas.
+minio_credentials: ""
 # If set, the credential is written to this file on the controller instead of being printed.
 minio_credentials_file: ""
 

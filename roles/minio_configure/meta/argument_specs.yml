@@ -38,11 +38,18 @@ argument_specs:
         elements: str
         choices: [tiers, policies, users, groups, policy_attachments, service_accounts, buckets]
         default: []
+      minio_configure_review:
+        description:
+          - After the secret key of root or of an administrator has ended, runs fail while there is access that the manifest does not list.
+          - V(start) begins such a review by hand, and the code in its error accepts exactly what it lists. Give either with C(-e).
+        type: str
+        default: ''
+        version_added: 3.0.0
       minio_credentials:
         description: The credential that C(playbooks/credentials.yml) shows, such as V(user:ocr), V(service_account:device-1), V(root), V(prometheus)
-          or V(grafana). V(ca) shows the CA bundle that clients must trust, and V(encryption) the key for encryption at rest.
+          or V(grafana). V(ca) shows the CA bundle that clients must trust, and V(encryption) the key for encryption at rest. Separate several with commas.
         type: str
-        default: root
+        default: ''
       minio_credentials_file:
         description: A file on the controller to write the credential to. Only its owner can read it, except for V(ca), which is world-readable.
           If empty, the playbook prints the credential.
@@ -53,6 +60,7 @@ argument_specs:
           - A folder on the controller for S3 client configuration files for the account in O(minio_credentials). It gets the CA certificate, an C(env)
             file, an AWS profile, C(rclone.conf), an alias for C(mc) and a Kubernetes Secret.
           - Only its owner can read the folder. It must be new, empty, or written by an earlier run.
+          - Several accounts each get a subfolder, such as C(user-ocr).
         type: str
         default: ''
         version_added: 1.2.0

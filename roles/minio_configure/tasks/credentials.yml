@@ -1,12 +1,10 @@
 ---
-- name: credentials | Check that the requested credential exists
+- name: credentials | Check that the requested credentials exist
   ansible.builtin.assert:
-    that: __minio_configure_logins[minio_credentials] | default('') | length > 0 or minio_credentials in __minio_configure_accounts
+    that: __minio_configure_selected.problems | length == 0
     quiet: true
-    fail_msg: >-
-      {{ 'Clients need no CA certificate: minio_tls_source is ' ~ minio_tls_source ~ ', and minio_tls_ca_file is empty.' if minio_credentials == 'ca'
-      else 'There is no account ' ~ minio_credentials ~ '. Choose one of these with -e minio_credentials=...: '
-      ~ (__minio_configure_logins | list + __minio_configure_accounts | list) | join(', ') }}
+    fail_msg: "{{ __minio_configure_selected.problems | join('. ') }}"
+    success_msg: Each name in minio_credentials is a credential
   run_once: true
 
 - name: credentials | Write the folder for S3 clients
@@ -33,7 +31,7 @@
     content: "{{ __minio_configure_credential if __minio_configure_credential is string else __minio_configure_credential | to_nice_json ~ '\n' }}"
     dest: "{{ minio_credentials_file | expanduser | realpath }}"
     # The CA certificate is public, and applications that run as other users must read it.
-    mode: "{{ '0644' if minio_credentials == 'ca' else '0600' }}"
+    mode: "{{ '0644' if __minio_configure_requested == ['ca'] else '0600' }}"
   no_log: true
   diff: false
   delegate_to: localhost
@@ -43,11 +41,8 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   when: minio_credentials_file | length > 0
 
-- name: credentials | Show the credentials
+- name: credentials | Show the credentials, or whose were written
   # Printing the secret is the purpose of this playbook, so there is no no_log.
   ansible.builtin.debug:
-    msg: "{{ __minio_configure_credential }}"
+    msg: "{{ __minio_configure_places | map('regex_replace', '^', 'Credentials: ') or __minio_configure_credential }}"
   run_once: true
-  when:
-    - minio_credentials_file | length == 0
-    - minio_credentials_dir is falsy

@@ -6,6 +6,11 @@
     assume_empty_if_unreachable: true
     prune: "{{ minio_configure_prune }}"
     prune_keep: "{{ __minio_own_accounts }}"
+    review:
+      answer: "{{ minio_configure_review }}"
+      alias: "{{ minio_cluster_name }}"
+      root_password: "{{ minio_server_root_password }}"
+      own: "{{ __minio_configure_own }}"
     unlisted: "{{ minio_configure_unlisted if ansible_check_mode else 'ignore' }}"
     # If one part has replaced another, undef() fails the task, even in playbooks that skip preflight.
     manifest: "{{ undef(hint=__minio_duplicates.problems | join('. ')) if __minio_duplicates.problems else __minio_configure_parts | oracle1.minio.manifest }}"

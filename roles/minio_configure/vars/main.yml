@@ -9,6 +9,11 @@ __minio_configure_unknown: >-
   {{ query('oracle1.minio.unknown_generations', *(__minio_configure_accounts | list
   + minio_accounts | default([]) | map(attribute='successor', default='') | map('regex_replace', '^', 'service_account:'))) }}
 
+# The secret keys of the accounts of the monitoring and the backups.
+__minio_configure_own: >-
+  {{ {'oracle1-prometheus-' ~ minio_cluster_name: lookup('oracle1.minio.secret', 'user:prometheus'),
+  'oracle1-backup-' ~ minio_cluster_name: lookup('oracle1.minio.secret', 'user:oracle1-backup')} }}
+
 # Whether the run changed a setting that MinIO reads only at startup.
 __minio_configure_restart: "{{ __minio_configure_applied.results | selectattr('restart_needed', 'defined') | selectattr('restart_needed') | length > 0 }}"
 
@@ -21,13 +26,19 @@ __minio_configure_logins:
   prometheus: {user: "{{ minio_prometheus_web_user }}", password: "{{ minio_prometheus_web_password }}"}
   grafana: {user: "{{ minio_grafana_admin_user | default('admin') }}", password: "{{ __minio_configure_grafana }}"}
 __minio_configure_grafana: "{{ minio_grafana_admin_password | default(lookup('oracle1.minio.secret', 'grafana')) }}"
+__minio_configure_requested: "{{ minio_credentials | split(',') | map('trim') | select | unique }}"
+__minio_configure_selected: >-
+  {{ dict(__minio_configure_requested | zip(query('oracle1.minio.secret', *__minio_configure_requested)))
+  | oracle1.minio.credentials(__minio_configure_logins, __minio_configure_accounts, {'endpoint': minio_api_endpoint, 'ca': __minio_ca}) }}
+# One credential, or several by name.
 __minio_configure_credential: >-
-  {{ __minio_configure_logins[minio_credentials] if minio_credentials in __minio_configure_logins else
-  {'endpoint': minio_api_endpoint, 'access_key': __minio_configure_accounts[minio_credentials].access_key, 'ca': __minio_ca,
-  'secret_key': __minio_configure_accounts[minio_credentials].secret_key or lookup('oracle1.minio.secret', minio_credentials)} }}
+  {{ __minio_configure_selected.credentials if __minio_configure_requested | length > 1 else __minio_configure_selected.credentials.values() | first }}
 __minio_configure_region: "{{ minio_server_settings | oracle1.minio.site_region(__minio_configure_parts | combine(__minio_manifest_file)) }}"
 __minio_configure_folder: >-
-  {{ __minio_configure_credential | oracle1.minio.client_files(name=minio_credentials, path=minio_credentials_dir,
+  {{ __minio_configure_selected.credentials | oracle1.minio.client_files(path=minio_credentials_dir,
   endpoint=minio_credentials_endpoint or [minio_api_endpoint] | flatten | first, region=__minio_configure_region, ca=__minio_ca,
   install_dir=minio_credentials_install_dir,
   encrypted=minio_server_settings.MINIO_KMS_AUTO_ENCRYPTION | default(minio_server_encryption == 'all') in [true, 'on']) }}
+__minio_configure_places: >-
+  {{ (__minio_configure_folder.places if minio_credentials_dir else [])
+  + ([__minio_configure_requested | join(', ') ~ ' in ' ~ minio_credentials_file | expanduser | realpath] if minio_credentials_file else []) }}

@@ -28,7 +28,10 @@ def secret(name: str, generation: int = 1) -> str:
 def forget_retired(mc: Callable[..., str]) -> None:
     """Let a shared cluster take its first secrets again. `mc` returns a command's output."""
     for name in set(
-        re.findall(r"oracle1-state-retired-\w+", mc("admin", "policy", "ls", "oracle1"))
+        re.findall(
+            r"oracle1-state-(?:retired|given|root|review)-[\w-]+",
+            mc("admin", "policy", "ls", "oracle1"),
+        )
     ):
         mc("admin", "policy", "rm", "oracle1", name)
 

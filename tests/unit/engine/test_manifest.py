@@ -53,6 +53,24 @@ def test_conflict_between_manifests_is_reported_without_the_secret_values():
 
 
 BAD = [
+    (
+        {"a": {"users": [{"name": "ocr"}]}, "b": {"users": [{"name": "ocr", "state": "absent"}]}},
+        "user ocr: a and b contradict each other",
+    ),
+    (
+        {
+            "a": {"buckets": [{"name": "abc", "state": "absent", "force": True}]},
+            "b": {"buckets": [{"name": "abc", "versioning": "enabled"}]},
+        },
+        "bucket abc: a and b contradict each other",
+    ),
+    (
+        {
+            "a": {"buckets": [{"name": "abc", "state": "absent", "force": True}]},
+            "b": {"users": [{"name": "ocr", "buckets": {"abc/in": "read-only"}}]},
+        },
+        "users: ocr: buckets grants abc, which the manifest removes",
+    ),
     ({"base": {"bucket": []}}, "base: unknown manifest key bucket; valid keys are config, ldap"),
     ({"base": []}, "base: a manifest must be a dictionary"),
     ({"base": {"buckets": {"name": "a"}}}, "base: buckets must be a list of dictionaries"),

@@ -45,6 +45,27 @@ def test_credentials_playbook_writes_client_files_without_printing_the_secret_ke
     assert data["ca.crt"] == (folder / "ca.crt").read_text()
 
 
+def test_credentials_playbook_writes_only_the_named_accounts_and_says_whose(tmp_path):
+    users = [{"name": name, "secret_key": f"secret-of-{name}"} for name in ("app", "team/web")]
+    variables = {
+        "minio_configure_manifest": {"users": users},
+        "minio_credentials_dir": "keys",
+        "minio_credentials_file": "keys.json",
+    }
+    (tmp_path / "variables.json").write_text(json.dumps(variables))
+    done = play(tmp_path, "credentials.yml", "-e", "@variables.json")
+    assert done.returncode and "minio_credentials names no account" in done.stdout
+    assert not list(tmp_path.glob("keys*"))
+    several = "minio_credentials=user:app,user:team/web"
+    done = play(tmp_path, "credentials.yml", "-e", "@variables.json", "-e", several)
+    assert done.returncode == 0 and "secret-of" not in done.stdout, done.stdout
+    for name, folder in (("app", "user-app"), ("team/web", "user-team%2Fweb")):
+        assert f"Credentials: user:{name} in {tmp_path}/keys/{folder}" in done.stdout
+        assert f"secret-of-{name}" in (tmp_path / "keys" / folder / "env").read_text()
+        written = json.loads((tmp_path / "keys.json").read_text())[f"user:{name}"]
+        assert written["secret_key"] == f"secret-of-{name}"
+
+
 def written(tmp_path, **arguments):
     found = client_files.folder(**{**ARGUMENTS, "path": str(tmp_path), **arguments})
     return {file["path"].removeprefix(f"{tmp_path}/"): file for file in found["files"]}

@@ -21,6 +21,7 @@ from ..._engine.model import Field, Observed, Plan, Wanted, filled
 from ..._engine.resource import Resource
 from ..._engine.source import Source
 from ..._engine.validation import UNSPLIT, VALUE
+from .. import vocabulary
 from . import cors, facets, lifecycle, notification, protection, removal, replication, rules
 from .facets import FACETS
 
@@ -201,6 +202,7 @@ class Bucket(Resource):
         )
 
     def read(self, source: Source, wanted: Wanted) -> Observed | None:
+        vocabulary.check(source, wanted)
         try:
             return self._read(source, wanted)
         except Rejected as error:
