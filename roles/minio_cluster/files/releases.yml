@@ -883,7 +883,7 @@ advisories:
   - id: ORACLE1-2027-031
     aliases: []
     severity: low
-    title: With LDAP, a built-in user from before the switch can still sign requests
+    title: With LDAP, an earlier built-in user can still sign requests
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470
