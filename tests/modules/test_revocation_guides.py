@@ -13,8 +13,8 @@ import pytest
 import yaml
 
 from tests.modules.test_secrets import OLD, client, make_key
+from tests.support.collection.checkout import CONFIGURE, Operator
 from tests.support.collection.credentials import secret
-from tests.support.collection.operator import CONFIGURE, Operator
 from tests.support.emergencies import lines, section
 from tests.support.server import Server, running
 

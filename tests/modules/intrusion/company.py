@@ -19,8 +19,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.derive impo
 from tests.modules.intrusion.intruder import Keys, has_access, session
 from tests.support import ROOT
 from tests.support.builds import mc_binary
+from tests.support.collection.checkout import CONFIGURE, Operator
 from tests.support.collection.modules import execute
-from tests.support.collection.operator import CONFIGURE, Operator
 from tests.support.ldap import Directory
 from tests.support.nodes import takes_writes
 from tests.support.server import Server, running
