@@ -116,7 +116,7 @@ def test_review_after_a_leaver_stays_open_until_it_is_accepted(tmp_path: Path) -
         client(server).admin("PUT", "add-service-account", body=body, encrypted=True)
         output = operator.type(configure + accept, fails=True)
         assert "erase\\u001b[2K" in output and "\x1b[2K" not in output
-        server.mc("admin", "accesskey", "rm", "s3", body["accessKey"])
+        server.text("admin", "accesskey", "rm", "s3", body["accessKey"])
         operator.type(configure + accept)
         assert "Changed nothing" in operator.type(configure) and server.signs("helpdesk", OLD)
         operator.type(f"{configure} -e minio_configure_review=start", fails=True)
