@@ -501,9 +501,7 @@ def test_check_mode_predicts_whether_a_changed_user_blocks_the_removal_of_its_po
 
 
 def test_error_for_a_policy_that_the_server_rejects_names_the_policy_and_the_reason(run):
-    unknown = {
-        "Statement": {"Effect": "Allow", "Action": "s3:Nothing", "Resource": "arn:aws:s3:::b/*"}
-    }
-    result = run("policy", {"name": "odd", "policy": unknown})
+    incomplete = {"Statement": {"Effect": "Allow", "Action": "s3:GetObject"}}
+    result = run("policy", {"name": "odd", "policy": incomplete})
     assert result["failed"] and result["msg"].startswith("policy odd: cannot write it: ")
-    assert "s3:Nothing" in result["msg"] and "HTTP 400)" in result["msg"]
+    assert "Resource must not be empty" in result["msg"] and "HTTP 400)" in result["msg"]
