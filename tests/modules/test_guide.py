@@ -35,6 +35,8 @@ def test_minio_client_commands_in_the_documentation_succeed(server, command):
     if "oracle1-backups" in command:
         server.text("mb", "--ignore-existing", "oracle1/oracle1-backups")
         server.boto3().put_object(Bucket="oracle1-backups", Key="report.pdf", Body=b"x")
+    if "helpdesk" in command:
+        server.text("admin", "user", "add", "oracle1", "helpdesk", "a-secret-key")
     server.text(*command.split())
 
 
