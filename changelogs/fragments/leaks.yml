@@ -41,4 +41,5 @@ breaking_changes:
   - >-
     apply - with ``policies_authoritative: false``, a bucket that leaves ``buckets`` stays granted. To take it away, apply the whole list once.
   - >-
-    A key version that another file has overridden so far now rotates its credential. ``--check`` names the accounts. Define ``minio_configure_prune`` only once.
+    A key version that another file has overridden so far now rotates its credential. ``--check`` names the accounts.
+    Define ``minio_configure_prune`` only once.
