@@ -43,3 +43,5 @@ breaking_changes:
   - >-
     A key version that another file has overridden so far now rotates its credential. ``--check`` names the accounts.
     Define ``minio_configure_prune`` only once.
+  - >-
+    apply - a manifest that removes an object which another part describes, or a bucket that it grants, is rejected. Delete the entry or the grant.

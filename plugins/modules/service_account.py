@@ -34,7 +34,7 @@ options:
         change on every run.
       - Comparing the key of a disabled account requires the permission C(admin:ExportIAM). Without
         it, the key is sent on every run, unless it is known as the last one sent.
-      - If somebody has changed the secret key or removed the account since the task last set it,
+      - If the secret key was changed or the account removed since the task last set it,
         the task fails, because that key may have leaked. Only V(always) sets it again. This needs
         the permissions to manage policies and C(admin:ServerInfo).
     type: str

@@ -34,8 +34,8 @@ _EVERYBODY, _DIRECTORY = ",everybody", ",directory"
 class Denials:
     """Reorders the writes of planned outcomes.
 
-    A carrier is a change without which a Deny does not bind somebody: a policy, its attachment, a
-    membership or a bucket policy.
+    A prerequisite is a change without which a Deny does not bind a user: a policy, its attachment,
+    a membership or a bucket policy.
     """
 
     def __init__(self, source: Source, outcomes: Sequence[Outcome]) -> None:
@@ -47,19 +47,21 @@ class Denials:
         self._written: set[int] = set()
         self._held: set[int] = set()
         changing = (one for one in outcomes if one.plan.changed or one.error)
-        self._carriers = [(one, self._users(one)) for one in changing if self._carries(one)]
+        self._prerequisites = [
+            (one, self._users(one)) for one in changing if self._is_prerequisite(one)
+        ]
         # Each waiting change, with its first plan, and the part of it that grants nothing.
         self._waiting: list[tuple[Outcome, Plan, Outcome | None]] = []
 
     def first(self, due: Iterable[Outcome]) -> list[Outcome]:
         """Return what to write now of these changes. Their new rights may have to wait."""
-        carriers = {id(carrier) for carrier, _users in self._carriers}
+        prerequisites = {id(prerequisite) for prerequisite, _users in self._prerequisites}
         now = []
         for outcome in due:
-            # Carriers do not wait for each other, but none follows a failed one. A user's own
+            # Prerequisites wait only for a failed one. A user's own
             # policies arrive together, so it can wait.
-            leads = id(outcome) in carriers and outcome.wanted.resource is not USER
-            if self._carriers and self._grants(outcome) and self._missing(outcome, not leads):
+            leads = id(outcome) in prerequisites and outcome.wanted.resource is not USER
+            if self._prerequisites and self._grants(outcome) and self._missing(outcome, not leads):
                 part = self._without_grants(outcome)
                 self._waiting.append((outcome, outcome.plan, part))
                 now += [part] if part and part.plan.changed else []
@@ -74,7 +76,7 @@ class Denials:
             if part and part.error:
                 outcome.plan, outcome.error = part.plan, part.error
         free = [outcome for outcome, _plan, _part in self._waiting if not outcome.error]
-        # A carrier that goes on waiting keeps others waiting.
+        # A prerequisite that goes on waiting keeps others waiting.
         while held := {id(outcome) for outcome in free if self._missing(outcome, False)}:
             self._held |= held
             free = [outcome for outcome in free if id(outcome) not in held]
@@ -95,26 +97,26 @@ class Denials:
                 )
 
     def _missing(self, outcome: Outcome, unwritten: bool) -> list[str]:
-        """Name the other carriers that have failed, and bind a user whom this change affects.
+        """Name the other failed prerequisites that bind a user whom this change affects.
 
         unwritten: also name those whose turn has not come.
         """
         others = [
-            (carrier, bound)
-            for carrier, bound in self._carriers
-            if carrier is not outcome
-            if carrier.error
-            or id(carrier) in self._held
-            or (unwritten and id(carrier) not in self._written)
+            (prerequisite, bound)
+            for prerequisite, bound in self._prerequisites
+            if prerequisite is not outcome
+            if prerequisite.error
+            or id(prerequisite) in self._held
+            or (unwritten and id(prerequisite) not in self._written)
         ]
         users = self._users(outcome) if others else set()
         return [
-            carrier.wanted.subject
-            for carrier, bound in others
+            prerequisite.wanted.subject
+            for prerequisite, bound in others
             if users and (_EVERYBODY in bound or not bound.isdisjoint(users))
         ]
 
-    def _carries(self, outcome: Outcome) -> bool:
+    def _is_prerequisite(self, outcome: Outcome) -> bool:
         wanted, before = outcome.wanted, _before(outcome)
         if not wanted.present:
             return False

@@ -42,7 +42,7 @@ class Finding:
 
 class Unlisted:
     """keep: names of the accounts and policies that other tasks manage.
-    impostors: the access keys among them that somebody else has made."""
+    impostors: the access keys among them that another user owns."""
 
     def __init__(
         self,

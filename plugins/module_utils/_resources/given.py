@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Remember which secret key the collection has last given each account.
 
-If the manifest still has that secret, but the cluster does not, somebody has changed or removed the
-account there, perhaps because the secret has leaked. It must not return by itself.
+If the manifest still has that secret, but the cluster does not, an administrator or the owner has
+changed or removed the account, perhaps after a leak. The secret must not return by itself.
 """
 
 from __future__ import annotations
