@@ -21,9 +21,11 @@ def lines(text: str) -> list[str]:
     return re.findall(r"^ {4}(\S.*)", text, re.MULTILINE)
 
 
-def commands(heading: str, names: dict[str, str] | None = None) -> list[list[str]]:
+def commands(
+    heading: str, names: dict[str, str] | None = None, page: str = "emergencies"
+) -> list[list[str]]:
     """Return the words of each command below a heading, with `names` in place of the examples."""
-    text = section(heading)
+    text = section(heading, page)
     for example, name in (names or {}).items():
         text = text.replace(example, name)
     return [shlex.split(line) for line in lines(text)]

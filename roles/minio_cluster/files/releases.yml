@@ -112,6 +112,7 @@ catalogue:
       - ORACLE1-2027-029
       - ORACLE1-2027-030
       - ORACLE1-2027-031
+      - ORACLE1-2027-032
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-221]
 
@@ -212,6 +213,7 @@ catalogue:
       - ORACLE1-2027-029
       - ORACLE1-2027-030
       - ORACLE1-2027-031
+      - ORACLE1-2027-032
       - CVE-2025-68470
     fixed_faults: [DATA-33, DATA-55, DATA-57, DATA-75, DATA-77, DATA-96, DATA-221]
 
@@ -884,6 +886,12 @@ advisories:
     aliases: []
     severity: low
     title: With LDAP, an earlier built-in user can still sign requests
+    fixed_in: []
+    covered_by: []
+  - id: ORACLE1-2027-032
+    aliases: []
+    severity: low
+    title: A leaked encryption key cannot be replaced
     fixed_in: []
     covered_by: []
   - id: CVE-2025-68470

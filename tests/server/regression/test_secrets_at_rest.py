@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import contextlib
+import hmac
 import http.server
 import json
 import random
@@ -19,11 +20,12 @@ from collections.abc import Iterator
 import pytest
 
 from tests.support.builds import released
+from tests.support.emergencies import commands
 from tests.support.endpoint import ROOT_USER
 from tests.support.integrity import fixed_by
 from tests.support.ldap import PEOPLE, READER, Directory
 from tests.support.network import free_port
-from tests.support.nodes import Nodes
+from tests.support.nodes import Nodes, takes_writes
 from tests.support.oidc import Discovery
 from tests.support.replicas import link_sites, other_site, replicate
 from tests.support.s3 import must
@@ -186,7 +188,7 @@ def check_secrets_work(nodes: Nodes) -> None:
     nodes.mc(2, "ilm", "tier", "check", "s3", "COLD")
     assert "client_id=minio" in nodes.mc(2, "admin", "config", "get", "s3", "identity_openid")
     assert "notify_webhook:a" in nodes.mc(2, "admin", "config", "history", "s3")
-    (job,) = json.loads(must(nodes.get(2, f"{ADMIN}/list-jobs")).body)["jobs"]
+    (job,) = json.loads(must(nodes.get(2, f"{ADMIN}/list-jobs", jobType="replicate")).body)["jobs"]
     assert b"bucket: cold" in nodes.get(2, f"{ADMIN}/describe-job", jobId=job["id"]).body
 
 
@@ -224,6 +226,81 @@ def test_secret_of_linked_sites_gets_encrypted_on_one_site_alone(nodes: Nodes) -
             path = f"/probe/linked{number}"
             must(source.put(1, path, b"sent"))
             assert eventually(lambda at=target, path=path: at.file(1, path).exists(), 90)
+
+
+def use_keys(nodes: Nodes, *keys: str) -> None:
+    (file := nodes.directory / "keys").write_text("".join(f"{key}\n" for key in keys))
+    nodes.environment |= {"MINIO_KMS_SECRET_KEY": None, "MINIO_KMS_SECRET_KEY_FILE": str(file)}
+
+
+def sealed_keys(nodes: Nodes) -> dict[str, str]:
+    """Return the data key of each encrypted settings file, as the drives have it."""
+    pattern = rb'(?:kmskey|Kms-Sealed-Key)(?:":"|[\xc4\xd9].)([A-Za-z0-9+/]{40})'
+    found = {}
+    for path in nodes.directory.glob("pool*-drive*/.minio.sys/[bc]*/**/xl.meta"):
+        with contextlib.suppress(FileNotFoundError):
+            for key in re.findall(pattern, path.read_bytes(), re.DOTALL):
+                found[str(path).partition(".minio.sys/")[2]] = key.decode()
+    return found
+
+
+def encrypt_settings(nodes: Nodes, key: str) -> dict[str, bool]:
+    check = hmac.new(base64.b64decode(key.partition(":")[2]), b"encrypt-settings", "sha256")
+    query = {"key": check.hexdigest()}
+    return json.loads(must(nodes.request(2, "POST", f"{ADMIN}/encrypt-settings", query)).body)
+
+
+@fixed_by("encrypted-secrets", fails_on="2.0.0", environment=KEY)
+def test_replaced_key_opens_objects_but_no_secret(nodes: Nodes) -> None:
+    (old,), new = KEY.values(), f"minio:{'B' * 42}A="
+    bucket, sse = nodes.bucket(versioned=True), "x-amz-server-side-encryption"
+    kinds = {"sse-s3": "AES256", "sse-kms": "aws:kms"}
+    versions = [
+        (f"{bucket}/{name}", must(nodes.put(1, f"{bucket}/{name}", b"kept", **{sse: kind})).version)
+        for name, kind in [*kinds.items()] * 2
+    ]
+
+    def objects_open() -> bool:
+        return all(nodes.get(3, key, versionId=one).body == b"kept" for key, one in versions)
+
+    with services(nodes) as others:
+        store_secrets(nodes, *others)
+        history, before = nodes.mc(1, "admin", "config", "history", "s3"), sealed_keys(nodes)
+        for kind in (
+            "users/",
+            "sts/",
+            "policydb/",
+            "history/",
+            "tier-",
+            "batch-jobs/",
+            ".metadata",
+        ):
+            assert any(kind in name for name in before), kind
+        (replicated,) = (name.split("/")[1] for name in before if ".metadata" in name)
+        use_keys(nodes, new, old)
+        nodes.stop(*nodes.all)
+        nodes.start(*nodes.all, wait=False)
+        assert eventually(lambda: takes_writes(nodes.url(1)), 20)
+        # A crash during the first node's pass loses nothing.
+        nodes.kill(*nodes.all)
+        nodes.start(*nodes.all)
+        assert encrypt_settings(nodes, old) == {"hasKey": False, "done": False}
+        assert eventually(lambda: encrypt_settings(nodes, new)["done"])
+        assert readable(nodes, before, trash=False) == set()
+        assert objects_open()
+        assert nodes.mc(1, "admin", "config", "history", "s3") == history
+
+        (written, _start) = commands("Replace the key", {"<bucket>": bucket[1:]}, "encryption")
+        job = must(nodes.request(1, "POST", f"{ADMIN}/start-job", body=written[1].encode()))
+        nodes.mc(1, "batch", "status", "--json", "s3", json.loads(job.body)["id"])
+        use_keys(nodes, new)
+        nodes.restart(released("2.0.0"))
+        assert objects_open()
+        check_secrets_work(nodes)
+        assert (
+            b'"target"'
+            in nodes.get(2, f"{ADMIN}/list-remote-targets", bucket=replicated, type="").body
+        )
 
 
 @fixed_by("encrypted-secrets", fails_on="1.5.0", environment=KEY)

@@ -148,7 +148,7 @@ def test_default_minio_build_has_a_release_name_suffix_that_marks_it_as_patched(
         "CVE-2025-68470",
     }
     upstream = releases.builds(catalogue, DEFAULT, [])
-    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 73
+    assert upstream["release"] == DEFAULT and len(open_in(role, upstream)) == 74
 
 
 def test_patches_apply_only_to_releases_built_from_source(role, patch):
@@ -175,7 +175,7 @@ def test_upgrade_to_the_patched_build_lists_the_vulnerabilities_it_fixes(role):
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     plan = releases.upgrade({"minio1": DEFAULT}, built["release"], built["entries"], [])
     assert plan["problems"] == [] and plan["previous"] == DEFAULT
-    assert sum(line.startswith("fixed") for line in plan["lines"]) == 72
+    assert sum(line.startswith("fixed") for line in plan["lines"]) == 73
     assert "docs/update.md" in plan["lines"][-1]
     older = f"{DEFAULT}.oracle1.01234567"
     plan = releases.upgrade({"minio1": older}, built["release"], built["entries"], [])
@@ -277,7 +277,7 @@ def test_one_patch_can_fix_both_data_loss_bugs_and_vulnerabilities(role, patch):
     faults = role["releases"]["integrity_faults"]
     found = releases.integrity_faults(built["entries"], built["release"], faults, ["DATA-3"])
     assert [item["id"] for item in found["open"]][:2] == ["DATA-2", "DATA-4"]
-    assert len(open_in(role, built)) == 72
+    assert len(open_in(role, built)) == 73
 
 
 def test_default_minio_build_fixes_all_known_data_loss_bugs(role):
