@@ -37,6 +37,7 @@
   vars:
     <<: *unless_deployed
     __minio_is_part: true
+    __minio_is_site: true
 
 - name: Set the new credentials of users and service accounts
   ansible.builtin.import_playbook: configure.yml

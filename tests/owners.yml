@@ -34,8 +34,8 @@ modules:
   - plugins/module_utils/{_api,_common,_engine,_manifest,_node,_operations,_recovery,_report,_resources}/*
   - plugins/{action,modules}/*
   - plugins/plugin_utils/_manifest/*
-  - plugins/lookup/{manifest_file,unknown_generations}.py
-  - plugins/plugin_utils/_secrets/accounts.py
+  - plugins/lookup/{encryption_keys,manifest_file,unknown_generations}.py
+  - plugins/plugin_utils/_secrets/{accounts,encryption_keys}.py
   - roles/minio_{backup/files,configure,lb/templates/nginx,report}/*
   - roles/minio_lb/{files/minio_lb_acme.py,files/rules.yml,templates/nginx.conf.j2}
   - roles/minio_grafana/files/*

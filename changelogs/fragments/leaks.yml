@@ -1,6 +1,12 @@
 ---
 security_fixes:
   - >-
+    A new master secret also replaces the encryption key of accounts and settings (ORACLE1-2027-032). Put the old secret into
+    ``minio_previous_master_secrets``, and run ``site.yml``. If you have changed it before, list the old one there, and remove ``minio_server_encryption_key``.
+    Afterwards only the default build starts, until you remove the previous keys.
+  - >-
+    minio_configure - the review after a leak replaces the secret key of ``site-replicator-0``, which an administrator can export, and ends the sessions of OIDC.
+  - >-
     minio_configure - a new root password removes root's unlisted access keys, and a new master secret replaces the derived secret keys without
     ``minio_secret_update``. After the secret key of root or an administrator has ended, runs fail, and name all access that the manifest does not list.
   - >-
@@ -14,6 +20,8 @@ security_fixes:
   - >-
     ``minio_secret_generations`` is merged from all files of the inventory. A second definition no longer cancels a rotation.
 bugfixes:
+  - >-
+    restore.yml - a backup opens after the key version of ``backup`` was raised.
   - >-
     apply - with ``policies_authoritative: false``, ``buckets`` keeps the grants of others. With LDAP, so does ``policies``, and an entry without lists.
   - >-

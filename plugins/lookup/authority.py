@@ -13,7 +13,8 @@ author:
   - The oracle1.minio maintainers (@oracle1)
 description:
   - Every controller derives the same CA, so none has to store it. The lookup reads the variables
-    C(minio_master_secret), C(minio_cluster_name) and C(minio_tls_ca_generation).
+    C(minio_master_secret), C(minio_previous_master_secrets), C(minio_cluster_name) and
+    C(minio_tls_ca_generation).
   - From the hosts' current certificates, the lookup determines which CAs they should trust and
     which CA signs. A normal run changes neither. The phases of C(playbooks/rotate_ca.yml) rotate
     the hosts to a new CA version (generation) without downtime for clients.
@@ -38,6 +39,11 @@ options:
     type: str
     choices: [keep, trust, issue, drop]
     default: keep
+  may_replace:
+    description: Whether this run may replace a CA of C(minio_previous_master_secrets).
+    type: bool
+    default: false
+    version_added: 3.0.0
 """
 
 EXAMPLES = r"""
@@ -79,6 +85,10 @@ _raw:
     due:
       description: For each of the phases V(trust), V(issue) and V(drop), whether it has work to do.
       type: dict
+    replaced:
+      description: The hosts that still trust the CA of a previous master secret.
+      type: list
+      elements: str
     problems:
       description: Reasons why the hosts' certificates must not be changed.
       type: list
@@ -109,18 +119,12 @@ class LookupModule(LookupBase):
             secrets = derive.from_variables(variables, self._templar, self._loader)
             former = Files(variables, self._templar, self._loader)
             if "backup" in (terms or []):
-                found = private_ca.recipient(
-                    secrets.master,
-                    secrets.cluster,
-                    secrets.generation("backup"),
-                    former.recipient(),
-                )
-                return [dataclasses.asdict(found)]
+                return [dataclasses.asdict(private_ca.recipient(secrets, former.recipient()))]
             generation = int(self._templar.template(variables.get("minio_tls_ca_generation", 1)))
             hosts, phase = self.get_option("hosts"), self.get_option("phase")
             kept = private_ca.kept(*former.ca())
-            return [
-                private_ca.plan(secrets.master, secrets.cluster, generation, hosts, phase, kept)
-            ]
+            previous = [one.master for one in secrets.previous]
+            given = generation, hosts, phase, kept, previous, self.get_option("may_replace")
+            return [private_ca.plan(secrets.master, secrets.cluster, *given)]
         except ValueError as error:
             raise AnsibleError(str(error)) from None

@@ -47,7 +47,8 @@ options:
         it.
       - An existing account is rotated to the derived key if it has another one, and either
         C(minio_secret_generations) sets a higher key version for the account or
-        C(minio_secret_update) is true. So is an account whose key came from another master secret.
+        C(minio_secret_update) is true. So is an account whose key came from another master secret,
+        such as one of C(minio_previous_master_secrets).
       - A derived key that was replaced, or whose account was removed, is not set again. The account
         fails, and the error names the key version to write. The cluster remembers these keys in
         policies named C(oracle1-state-retired-*), if the calling account may manage policies and
@@ -75,6 +76,10 @@ options:
         description: The password that root has in the inventory.
         type: str
         required: true
+      encryption:
+        description: Identifies the encryption key, if the cluster has previous ones.
+        type: str
+        default: ""
       own:
         description: The secret key of each account of the other roles, by name.
         type: dict

@@ -17,6 +17,7 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import NotPossible
 from ansible_collections.oracle1.minio.plugins.module_utils._operations import restore
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.derive import Secrets
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 from tests.support import ROOT
 from tests.support.packages import CACHE
@@ -95,7 +96,7 @@ def recipient(request: pytest.FixtureRequest, tmp_path: Path) -> Path:
     """The default recipient's certificate, or an RSA one. The private key is beside it."""
     if request.param == "rsa":
         return RELEASED / ".backup/recipient.crt"
-    pair = private_ca.recipient("a master secret of this test", "oracle1", 1)
+    pair = private_ca.recipient(Secrets("a master secret of this test", "oracle1"))
     (tmp_path / "recipient.key").write_text(pair.key)
     (tmp_path / "recipient.crt").write_text(pair.certificate)
     return tmp_path / "recipient.crt"

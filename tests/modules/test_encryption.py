@@ -22,7 +22,7 @@ pytestmark = pytest.mark.nightly
 TEXT = b"what nobody may read on a drive. "
 
 
-def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, str]:
+def told(directory: Path, encryption: str, master: str = MASTER, **more: object) -> dict[str, str]:
     """Write the encryption key file as the role minio_server does, and return the MINIO_KMS_* environment variables for MinIO."""
     tasks = [
         {
@@ -51,8 +51,9 @@ def told(directory: Path, encryption: str, master: str = MASTER) -> dict[str, st
             "minio_server_user": "root",
             "minio_server_group": "root",
             "minio_tls_source": "none",
-            "__minio_server_key_file": str(directory / "encryption.key"),
+            "__minio_server_key_dir": str(directory),
             "__minio_server_trusted": [],
+            **more,
         },
     )
     found = json.loads((directory / "told.json").read_text(encoding="utf-8"))
@@ -99,6 +100,23 @@ def test_encryption_at_rest_key_can_be_recovered_from_the_master_secret(tmp_path
         write(server, "wanted")
         write(server, "others")
     assert (readable(tmp_path, "wanted"), readable(tmp_path, "others")) == (False, True)
+
+
+def test_no_key_file_is_overwritten_unless_another_has_its_key(tmp_path):
+    with running(tmp_path, **told(tmp_path, "all")) as server:
+        server.boto3().create_bucket(Bucket="all")
+        write(server, "all")
+    first = (tmp_path / "encryption.key").read_text()
+    with pytest.raises(AssertionError):
+        told(tmp_path, "all", "the next master secret")
+    variables = told(
+        tmp_path, "all", "the next master secret", minio_previous_master_secrets=[MASTER]
+    )
+    with running(tmp_path, **variables) as server:
+        assert read(server, "all") == TEXT * 10_000
+    told(tmp_path, "all", "the next master secret")
+    keys = Path(variables["MINIO_KMS_SECRET_KEY_FILE"]).read_text()
+    assert keys == (tmp_path / "encryption.key").read_text() + first
 
 
 def test_manifest_rebuilds_a_cluster_whose_key_is_lost(tmp_path):

@@ -75,14 +75,14 @@ def test_unknown_action_fails_in_check_mode_and_withholds_the_rights(
 
 
 @pytest.mark.parametrize("way", ["group", "attachment", "bucket"])
-@pytest.mark.parametrize("failing", [None, "carrier"])
+@pytest.mark.parametrize("failing", [False, True])
 def test_no_right_precedes_its_deny(run, server, monkeypatch, way, failing):
     name, write, seen = server.new("intern"), apply.write, []
     server.mc("mb", f"s3/{name}")
-    carrier = {"attachment": "policy_attachment"}.get(way, way)
+    kind = {"attachment": "policy_attachment"}.get(way, way)
 
     def watched(client, wanted, *more):
-        if failing and wanted.resource.kind == carrier:
+        if failing and wanted.resource.kind == kind:
             raise Rejected("the drives are full", "XMinioStorageFull", 507)
         written = write(client, wanted, *more)
         seen.append(deletes(server, name, name))
@@ -91,6 +91,25 @@ def test_no_right_precedes_its_deny(run, server, monkeypatch, way, failing):
     monkeypatch.setattr(apply, "write", watched)
     result = run("apply", {"manifest": manifest(name, way, deny(name))})
     assert bool(result.get("failed")) is bool(failing) and seen and not any(seen)
+
+
+def test_grant_waits_for_the_users_own_deny_that_waits_for_another(run, server, monkeypatch):
+    name, write, seen = server.new("intern"), apply.write, []
+    server.mc("mb", f"s3/{name}")
+    reader = {"name": name, "secret_key": OLD, "buckets": {name: "read-only"}}
+    run("apply", {"manifest": {"users": [reader]}})
+    wanted = manifest(name, "group", deny(name, "s3:PutObjectTagging"))
+    wanted["policies"].append({"name": f"{name}-own", "policy": deny(name)})
+    wanted["users"][0]["policies"] = [f"{name}-own"]
+
+    def watched(*arguments):
+        written = write(*arguments)
+        seen.append(deletes(server, name, name))
+        return written
+
+    monkeypatch.setattr(apply, "write", watched)
+    assert not run("apply", {"manifest": wanted}).get("failed") and seen and not any(seen)
+    server.boto3(name, OLD).put_object(Bucket=name, Key="key", Body=b"x")
 
 
 def test_rotation_and_revocation_do_not_wait_for_a_deny(run, server):

@@ -107,8 +107,9 @@ def test_review_after_a_leaver_stays_open_until_it_is_accepted(tmp_path: Path) -
         operator.variables["minio_secret_generations"] = {"user:team": 2}
         operator.type(CONFIGURE)
         operator.list_users(leaver, team)
-        (configure,) = lines(text)
-        for options in (" --check", "", ""):
+        configure = CONFIGURE
+        # The removal of an administrator starts a review by itself.
+        for options in (" --check", "", lines(text)[0].removeprefix(CONFIGURE)):
             output = operator.type(configure + options, fails=True)
             assert " /usr/local/bin/mc admin user rm -- oracle1 helpdesk\n" in output
         accept = re.findall(r" -e minio_configure_review=\S+", output)[0]

@@ -291,11 +291,6 @@ class Cluster:
         clients[self.nodes[0]].create_bucket(Bucket=bucket)
         return Settings(clients, self.mc, bucket)
 
-    def service_account(self) -> tuple[str, str]:
-        """Create a service account for root, and return its access key and secret key."""
-        made = json.loads(self.mc("admin", "accesskey", "create", "oracle1/"))
-        return made["accessKey"], made["secretKey"]
-
     def mc(self, *argv: str, ok: bool = True) -> str:
         """Run mc on the first node, where the cluster has the alias `oracle1`."""
         return self.on(self.nodes[0], "mc", "--json", *argv, ok=ok)

@@ -344,10 +344,14 @@ def rollback(cluster: Cluster, _load: Load) -> Iterator[None]:
 
 def rotation(cluster: Cluster, load: Load) -> Iterator[None]:
     """Rotate the root password while the clients use a service account, as applications do."""
-    load.use(*cluster.service_account())
-    cluster.play("rotate_credentials", "-e", json.dumps({"minio_secret_generations": {"root": 2}}))
+    key = {"access_key": "load", "secret_key": "the-secret-of-the-load", "user": "oracle1-root"}
+    listed = "-e", json.dumps({"minio_configure_manifest_load": {"service_accounts": [key]}})
+    cluster.play("configure", *listed)
+    load.use(key["access_key"], key["secret_key"])
+    raised = json.dumps({"minio_secret_generations": {"root": 2}})
+    cluster.play("rotate_credentials", *listed, "-e", raised)
     yield
-    cluster.play("rotate_credentials")
+    cluster.play("rotate_credentials", *listed)
 
 
 def restore(cluster: Cluster, _load: Load) -> Iterator[None]:
@@ -369,6 +373,8 @@ def restore(cluster: Cluster, _load: Load) -> Iterator[None]:
     )
     yield
     cluster.mc("admin", "user", "info", "oracle1", "removed")
+    # The review after a new root password would name it.
+    cluster.mc("admin", "user", "remove", "oracle1", "removed")
 
 
 def settings(site: str) -> str:

@@ -70,6 +70,7 @@ def test_new_master_secret_takes_the_cluster_over_with_its_objects(typed, s3):
     said = typed(check, "-e", json.dumps(vault), fails=True).text
     assert "emergencies.md#the-vault-is-lost" in said
     file, node = re.findall(r"The old key is in (\S+) on ([\w-]+)", said)[0]
+    # The key stays, as the manual of 2.0.0 has it. A replaced one could not return in the second round.
     vault["minio_server_encryption_key"] = ssh(node, "cat", file).stdout.strip()
     new = ("-e", json.dumps(vault))
     # The second round returns to the scenario's own secret.

@@ -10,7 +10,7 @@ import ssl
 
 from tests.support.collection.credentials import forget_retired, secret
 from tests.support.scenario.hosts import API, LAB, NODES, ssh
-from tests.support.scenario.playbooks import Run, interrupt, play, succeeds
+from tests.support.scenario.playbooks import Run, interrupt, play, reviewed, succeeds
 
 ACCOUNTS = ["-e", '{"minio_accounts": [{"access_key": "device-1", "successor": "device-2"}]}']
 ROTATE = [
@@ -97,8 +97,8 @@ def test_credential_rotation_completes_after_an_interrupted_run(cluster, bucket)
     # Use --no-block: minio2 is now the only node with the new credentials, so its startup waits for its peers.
     ssh("minio2", "systemctl", "restart", "--no-block", "minio")
 
-    run = play("rotate_credentials", *ROTATE)
-    assert run.status == 0, run.text[-3000:]
+    run = reviewed("rotate_credentials", *ROTATE)
+    assert "service_account device-1: a key of ocr" in run.text
     assert old not in run.text and new not in run.text
     assert [password_of(node) for node in NODES] == [new] * 3
     cluster.secret_key = new

@@ -10,9 +10,9 @@ import json
 import pytest
 import requests
 
-from tests.support.collection.credentials import ca_certificate, secret
+from tests.support.collection.credentials import secret
 from tests.support.ldap import GROUPS, Directory
-from tests.support.scenario.hosts import NODES, ssh
+from tests.support.scenario.hosts import NODES
 from tests.support.scenario.playbooks import play
 
 
@@ -23,21 +23,14 @@ def directory(cluster, tmp_path):
         yield started
 
 
-def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
-    cluster, directory, tmp_path
-):
+def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(cluster, directory):
     part = {
         "ldap": [directory.settings],
         "policy_attachments": [
             {"entity": f"ldap_group:cn=readers,{GROUPS}", "policies": ["readonly"]}
         ],
     }
-    # An earlier test may have rotated the CA.
-    trusted = ssh(NODES[0], "cat", "/etc/minio/certs/CAs/ca.crt").stdout
-    (generation,) = (number for number in (1, 2, 3) if ca_certificate(number) == trusted)
-    (tmp_path / "cluster.crt").write_text(trusted)
-    cluster.ca = str(tmp_path / "cluster.crt")
-    inventory = {"minio_configure_manifest_sign_on": part, "minio_tls_ca_generation": generation}
+    inventory = {"minio_configure_manifest_sign_on": part, **cluster.inventory()}
     variables = ["-e", json.dumps(inventory)]
     # Remove the account that an earlier test created outside the manifest, because enabling LDAP would lock it out.
     cluster.mc("admin", "user", "svcacct", "rm", "oracle1", "device-2", ok=False)
@@ -51,7 +44,9 @@ def test_one_configure_run_enables_ldap_login_without_breaking_application_keys(
         if task["task"]["name"].endswith("Restart MinIO once the node is safe to stop")
     ]
     assert [names for names in restarts if names] == [{node} for node in NODES]
-    assert cluster.refusals("edge", secret("user:edge")) == {""}
+    assert cluster.refusals(
+        "edge", secret("user:edge", master=inventory["minio_master_secret"])
+    ) == {""}
     for name, status in (("alice", 200), ("carol", 400)):
         answer = requests.post(
             cluster.endpoint,

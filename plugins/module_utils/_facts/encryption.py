@@ -39,10 +39,10 @@ def digest(key: str) -> str:
 def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[str, Any]:
     """Return where a MinIO server with this environment gets its encryption key from.
 
-    `service` is a KMS or a static key. For a static key, `digest` is its fingerprint, and `file` is
-    the file that holds it.
+    `service` is a KMS or a static key. For a static key, `digest` is its fingerprint, `previous`
+    has those of the keys that only decrypt, and `file` is the file that holds them.
 
-    All three are empty if encryption is off. `read` returns a file's text, or "" if the file is
+    All are empty if encryption is off. `read` returns a file's text, or "" if the file is
     missing. MinIO treats a missing key file as no key.
 
     `plain` says whether a server is installed, and configured without a key.
@@ -53,4 +53,11 @@ def found(environment: Mapping[str, str], read: Callable[[str], str]) -> dict[st
     key = read(file) if file else environment.get(STATIC, "")
     if file and not key:
         service = file = ""
-    return {"service": service, "digest": digest(key) if key else "", "file": file, "plain": plain}
+    current, *previous = [digest(line) for line in key.splitlines() if line.strip()] or [""]
+    return {
+        "service": service,
+        "digest": current,
+        "previous": previous,
+        "file": file,
+        "plain": plain,
+    }

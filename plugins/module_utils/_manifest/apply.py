@@ -38,7 +38,7 @@ from . import grants
 from .denials import Denials
 from .derived import Derived
 from .directory import guard_switch, postpone, translate
-from .foreign import Foreign, impostors
+from .foreign import Foreign, spoofed
 from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
 from .restart import awaited, hold_back, waiting_for
@@ -107,7 +107,9 @@ def reconcile(
         outcomes = [Outcome(wanted, NOTHING) for wanted in desired]
         translate(source, outcomes)
         given = Given(client, source, derived.key)
-        derived.read(source, outcomes, given)
+        if review:
+            review.read(source, derived.key if derived.has_previous else "")
+        derived.read(source, outcomes, given, bool(review and review.root.has_new_master))
         progress.begin("read", len(outcomes))
         each(progress.counted(partial(_plan, source)), outcomes)
         derived.refuse(outcomes)
@@ -129,14 +131,13 @@ def reconcile(
         each(partial(_check_references, source, promised), outcomes)
         around.enter_context(given.guarding(outcomes, check_mode, derived.credential))
         if review:
-            review.read(source)
-            remove(review.begin(source, outcomes, given))
+            remove(review.begin(source, outcomes, given, derived))
             if not check_mode:
-                review.record(client)
+                review.prepare(client, outcomes)
         denials = Denials(source, outcomes)
         around.callback(denials.report)
         around.enter_context(expiry_held_back(client, outcomes))
-        accounts = [*outcomes, *(review.rotated if review else ())]
+        accounts = [*outcomes, *(review.root.outcomes if review else ())]
         around.enter_context(rotating(client, accounts, check_mode, given, threads.map))
         if check_mode:
             _check_removals(source, outcomes)
@@ -157,7 +158,7 @@ def reconcile(
         _postpone(outcomes, waiting)
     if review:
         review.finish(client, outcomes, check_mode)
-        outcomes += review.rotated
+        outcomes += review.root.outcomes
     return outcomes, source
 
 
@@ -196,8 +197,9 @@ def _rounds(outcomes: Sequence[Outcome], denials: Denials) -> Iterator[list[Outc
 
     order = levels(MANIFEST.values())
     yield from (denials.first(due(outcomes, True, kinds)) for kinds in order)
-    rest = denials.rest()
-    yield from (due(rest, True, kinds) for kinds in order)
+    for leading in (True, False):
+        rest = denials.rest(leading)
+        yield from (due(rest, True, kinds) for kinds in order)
     yield from (denials.first(due(outcomes, False, kinds)) for kinds in reversed(order))
 
 
@@ -395,7 +397,7 @@ def run() -> None:
             refused = derived.result(client)
             if audits:
                 everything = survey(client, (), params["observe"], PRUNABLE)
-                looked = Unlisted(everything, outcomes, foreign, impostors(everything, foreign))
+                looked = Unlisted(everything, outcomes, foreign, spoofed(everything, foreign))
                 unlisted = [one.described() for one in looked.findings()]
         for warning in _unknown_buckets(params["manifest"], source, outcomes):
             module.warn(warning)

@@ -70,8 +70,11 @@ class Denials:
         self._written.update(map(id, now))
         return now
 
-    def rest(self) -> list[Outcome]:
-        """Return the waiting changes whose Deny is in place now, or arrives with them."""
+    def rest(self, leading: bool) -> list[Outcome]:
+        """Return the waiting changes whose Deny is in place now, or arrives with them.
+
+        leading: only the prerequisites among them, or only the others.
+        """
         for outcome, _plan, part in self._waiting:
             if part and part.error:
                 outcome.plan, outcome.error = part.plan, part.error
@@ -80,6 +83,8 @@ class Denials:
         while held := {id(outcome) for outcome in free if self._missing(outcome, False)}:
             self._held |= held
             free = [outcome for outcome in free if id(outcome) not in held]
+        prerequisites = {id(prerequisite) for prerequisite, _users in self._prerequisites}
+        free = [outcome for outcome in free if (id(outcome) in prerequisites) is leading]
         self._written.update(map(id, free))
         return free
 

@@ -24,8 +24,9 @@ class Derived:
 
     names: the credential's name, such as user:ocr, of each secret that the manifest does not give.
     implied: those of them whose entry leaves update_secret to the action plugin.
-    raised: those of them that have a key version above 1, and update_secret: on_create.
+    raised: those of them that have a key version above 1.
     superseded: the secrets that the inventory has replaced, such as earlier key versions.
+    exposed: the secrets of previous master secrets. has_previous: whether the inventory has any.
     key: derived from the master secret, for the record of the secret keys that accounts were given.
     """
 
@@ -33,34 +34,50 @@ class Derived:
     implied: Collection[str] = ()
     raised: Collection[str] = ()
     superseded: Collection[str] = ()
+    exposed: Collection[str] = ()
+    has_previous: bool = False
     key: str = field(default="", repr=False)
+    # Whether an account still has such a secret, as after the restore of an old backup.
+    finds_exposed: bool = field(default=False, init=False)
     _retired: set[str] = field(default_factory=set, init=False)
     _refused: dict[str, str] = field(default_factory=dict, init=False)
 
-    def read(self, source: Source, outcomes: Sequence[Outcome], given: Given) -> None:
+    def read(
+        self, source: Source, outcomes: Sequence[Outcome], given: Given, has_new_master: bool
+    ) -> None:
         """Before the plan: choose the secrets that are compared in spite of on_create.
 
         These are the retired ones, those of accounts that still have an earlier key version, and
         those of accounts that are not adopted, but got their secret key from a master secret.
+        After a new master secret it is all of them, because the old one could export any key.
         """
         if self.names or self.superseded:
             self._retired = retired.read(source)
         implied, raised, superseded = map(set, (self.implied, self.raised, self.superseded))
-        accounts = (exports.accounts(source) if raised else None) or {}
-        for outcome in outcomes if implied or accounts else ():
+        exposed = set(self.exposed)
+        accounts = (exports.accounts(source) if raised - implied or exposed else None) or {}
+        for outcome in outcomes if self.names else ():
             wanted = outcome.wanted
             mark, there = _fingerprint(wanted), accounts.get(wanted.name, {}).get("secretKey", "")
-            if mark in implied:
+            is_exposed = exports.fingerprint(there) in exposed
+            self.finds_exposed |= is_exposed and mark in self.names
+            if mark in self.names and (has_new_master or is_exposed):
+                compares = wanted.options.get("update_secret") != "always"
+            elif mark in implied:
                 compares = (
                     mark in self._retired
                     or given.has_other_master(who(wanted))
                     or given.gave(who(wanted), wanted.secret)
                 )
             else:
-                compares = mark in raised and exports.fingerprint(there) in superseded
+                is_kept = mark in raised and not wanted.compares_secret
+                compares = is_kept and exports.fingerprint(there) in superseded
             if compares:
                 options = {**wanted.options, "update_secret": "when_different"}
                 outcome.wanted = replace(wanted, options=options)
+
+    def is_raised(self, wanted: Wanted) -> bool:
+        return _fingerprint(wanted) in self.raised
 
     def credential(self, wanted: Wanted) -> str:
         """Return the name of a refused account's derived secret, or "". result() will have it."""

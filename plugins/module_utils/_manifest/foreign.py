@@ -32,7 +32,7 @@ class Foreign:
         return comparable(str(name)) in self._names or str(name).startswith(self._prefixes)
 
 
-def impostors(source: Source, keep: Container[str]) -> set[str]:
+def spoofed(source: Source, keep: Container[str]) -> set[str]:
     """Return the access keys that only have the name of one of the collection's own accounts.
 
     Any user can choose such a name. With LDAP ours are access keys, of the caller or root.

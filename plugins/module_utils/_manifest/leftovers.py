@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
+from .._engine.dn import comparable
 from .._engine.model import Outcome, everything_of, existing
 from .._engine.source import Source
 from .._engine.write import observe
@@ -16,14 +17,15 @@ from .._resources.bucket.replication import RULE_PREFIX
 from .._resources.bucket.resource import BUCKET
 from .._resources.config.resource import CONFIG
 from .._resources.identity import LDAP, OPENID
-from .._resources.site_replication import SITE_REPLICATION, membership
+from .._resources.service_account import SERVICE_ACCOUNT
+from .._resources.site_replication import SITE_REPLICATION
 from .._resources.tier import TIER
+from .sites import Site
 from .unlisted import ALIAS, Command, Finding
 
-# A linked site's name, endpoint and deploymentID.
-Site = Mapping[str, str]
 # The settings that send data elsewhere, or let another server decide who may do what.
 _OUTWARD = ("notify_", "audit_", "logger_", "lambda_", "identity_", "policy_", "etcd")
+_TIERS = ("transition_tier", "noncurrent_transition_tier")
 _REMOVE = {
     "notification": ("event", "rm"),
     "replication": ("replicate", "rm"),
@@ -47,10 +49,24 @@ def other_secrets(source: Source, outcomes: Sequence[Outcome]) -> Iterator[Findi
             yield Finding(kind, wanted.name, "its secret key is not the manifest's", [command])
 
 
+def other_owners(outcomes: Sequence[Outcome]) -> Iterator[Finding]:
+    """Find the access keys that have a listed name, but another user than the manifest's."""
+    for outcome in (one for one in outcomes if one.wanted.resource is SERVICE_ACCOUNT):
+        name, listed = outcome.wanted.name, outcome.wanted.values.get("user")
+        owner = outcome.observed.values["user"] if outcome.error and outcome.observed else listed
+        if listed and comparable(owner) != comparable(listed):
+            command = ("admin", "user", "svcacct", "rm", "--", ALIAS, name)
+            yield Finding(SERVICE_ACCOUNT.kind, name, f"a key of {owner}", [command])
+
+
 def rules(
-    source: Source, outcomes: Sequence[Outcome], sites: Sequence[Site], lifecycle: bool
+    source: Source, outcomes: Sequence[Outcome], sites: Sequence[Site], shared: bool
 ) -> Iterator[Finding]:
-    """Find the buckets with rules that neither the manifest nor a link to a site has made."""
+    """Find the buckets with rules that neither the manifest nor a link to a site has made.
+
+    shared: also the expiry rules that the sites replicate.
+    """
+    skips_expiry = not shared and any(site.get("replicate-ilm-expiry") for site in sites)
     links = {RULE_PREFIX + site["deploymentID"] for site in sites}
     planned = {one.wanted.name: one for one in outcomes if one.wanted.resource is BUCKET}
     for name in BUCKET.names(source):
@@ -59,12 +75,15 @@ def rules(
         if not observed or (outcome and not outcome.wanted.present and not outcome.error):
             continue
         there = {**observed.values, **(outcome.plan.after if outcome else {})}
-        for option in (one for one in _REMOVE if lifecycle or one != "lifecycle"):
+        for option in _REMOVE:
             listed = outcome.wanted.values.get(option) if outcome else None
             own = listed.rules if listed else ()
             known = {*links, *(rule["id"] for rule in own)} - {""}
             held = there.get(option) or ()
-            if extra := [rule for rule in held if rule["id"] not in known and rule not in own]:
+            extra = [rule for rule in held if rule["id"] not in known and rule not in own]
+            if option == "lifecycle" and skips_expiry:
+                extra = [rule for rule in extra if any(map(rule.get, _TIERS))]
+            if extra:
                 # mc removes neither a single notification by its ID nor the last replication rule.
                 # The next run writes the manifest's rules again.
                 ways: list[Command] = [(f"--id={rule['id']}",) for rule in extra]
@@ -92,8 +111,11 @@ def settings(source: Source, outcomes: Sequence[Outcome]) -> Iterator[Finding]:
             else:
                 subsystem = name if resource is CONFIG else f"identity_{resource.kind}:{name}"
                 command = ("admin", "config", "reset", "--", ALIAS, subsystem.removesuffix(":_"))
+            # The running server keeps all but these until its next start.
+            is_dynamic = resource is TIER or name.startswith(("audit_", "logger_"))
+            restart = [("admin", "service", "restart", "--json", "--", ALIAS)] * (not is_dynamic)
             said = json.dumps(described, sort_keys=True)
-            yield Finding(resource.kind, name, said, [command])
+            yield Finding(resource.kind, name, said, [command, *restart])
 
 
 def links(outcomes: Sequence[Outcome], sites: Sequence[Site]) -> Iterator[Finding]:
@@ -106,9 +128,3 @@ def links(outcomes: Sequence[Outcome], sites: Sequence[Site]) -> Iterator[Findin
         if site["name"] not in named:
             command = ("admin", "replicate", "rm", "--force", "--", ALIAS, site["name"])
             yield Finding("site", site["name"], f"is linked, at {site['endpoint']}", [command])
-
-
-def other_sites(source: Source) -> list[Site]:
-    info = membership(source)
-    sites = info.get("sites") or [] if info.get("enabled") else []
-    return [site for site in sites if site["name"] != info["name"]]

@@ -7,12 +7,16 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
 from .._engine import canonical
-from .._engine.model import Outcome
-from .._resources.iam import look_up
+from .._engine.model import Outcome, Wanted
+from .._resources.group import GROUP
+from .._resources.iam import look_up, root_name
+from .._resources.policy import POLICY
+from .._resources.policy_attachment import POLICY_ATTACHMENT
 from .._resources.user import USER
 from .snapshot import Snapshot
 
@@ -23,15 +27,16 @@ _LASTING = (
     "ConfigUpdate SetBucketTarget SetTier ImportBucketMetadata SiteReplicationAdd "
     "SiteReplicationOperation"
 ).split()
+_ALL = {"Statement": [{"Effect": "Allow", "Action": ["admin:*"]}]}
 
 
-def scopes(source: Snapshot, outcome: Outcome) -> set[str]:
+def scopes(source: Snapshot, ending: Sequence[Outcome], outcomes: Sequence[Outcome]) -> set[str]:
     """Return EVERYTHING for an administrator, and PUBLIC with each pattern of buckets that the
-    account can open. A Deny or a condition may narrow that, which is ignored."""
+    accounts can open. A Deny or a condition may narrow that, which is ignored."""
     if source.identities is None:
         return {EVERYTHING}
-    found = set()
-    for document in _policies(source, source.identities, outcome):
+    found, rights = set(), _Rights(source, source.identities, outcomes)
+    for document in (one for outcome in ending for one in rights.of(outcome.wanted)):
         for statement in canonical.policy(document, principals=False).get("Statement", ()):
             if statement["Effect"] != "Allow":
                 continue
@@ -47,26 +52,56 @@ def _buckets(resource: str) -> str:
     return pattern.partition("/")[0]
 
 
-def _policies(source: Snapshot, files: Mapping[str, Any], outcome: Outcome) -> Iterator[Any]:
-    user = outcome.wanted.name
-    if outcome.wanted.resource is not USER:
-        key = files["svcaccts.json"].get(user, {})
-        if key.get("sessionPolicy"):
-            yield key["sessionPolicy"]
+class _Rights:
+    """The policies of the cluster and of the manifest. An intruder may have given up its own."""
+
+    def __init__(
+        self, source: Snapshot, files: Mapping[str, Any], outcomes: Sequence[Outcome]
+    ) -> None:
+        self._source, self._files = source, files
+        self._listed = {
+            (one.wanted.resource, one.wanted.name): one.wanted.values for one in outcomes
+        }
+        self._groups: dict[str, set[str]] = {}
+        listed = [(name, one) for (kind, name), one in self._listed.items() if kind is GROUP]
+        for name, group in (*files["groups.json"].items(), *listed):
+            for member in group.get("members") or ():
+                self._groups.setdefault(member, set()).add(name)
+
+    @cached_property
+    def _root(self) -> str:
+        return root_name(self._source)
+
+    def of(self, wanted: Wanted) -> Iterator[Any]:
+        if wanted.resource is USER:
+            yield from self._of_user(wanted.name)
             return
-        if key.get("parent") not in files["users.json"]:
-            # Root, or a user of LDAP or OpenID. Only the server knows their rights.
-            query = {"accessKey": user}
-            answer = look_up(source.client, "info-service-account", query, (), decrypted=True)
-            yield json.loads(answer.get("policy") or "{}")
-            return
-        user = key["parent"]
-    groups = [
-        name for name, group in files["groups.json"].items() if user in (group["members"] or ())
-    ]
-    mappings = [
-        files["user_mappings.json"].get(user),
-        *map(files["group_mappings.json"].get, groups),
-    ]
-    for mapping in filter(None, mappings):
-        yield from map(files["policies.json"].get, mapping["policy"].split(","))
+        key = self._files["svcaccts.json"].get(wanted.name)
+        states = [(key.get("sessionPolicy"), key["parent"])] if key else []
+        if wanted.present:
+            owner = wanted.values.get("user") or (key["parent"] if key else self._root)
+            states.append((wanted.values.get("policy"), owner))
+        for policy, user in states:
+            if policy:
+                yield policy
+            elif user in self._files["users.json"] or (USER, user) in self._listed:
+                yield from self._of_user(user)
+            elif user == self._root or not key:
+                yield _ALL
+            else:
+                # Only the server knows the rights of a user of LDAP or OpenID.
+                query = {"accessKey": wanted.name}
+                client = self._source.client
+                answer = look_up(client, "info-service-account", query, (), decrypted=True)
+                yield json.loads(answer.get("policy") or "{}")
+
+    def _of_user(self, user: str) -> Iterator[Any]:
+        names: set[str] = set()
+        for kind, name in ((USER, user), *((GROUP, one) for one in self._groups.get(user, ()))):
+            mapping = self._files[f"{kind.kind}_mappings.json"].get(name)
+            names.update(mapping["policy"].split(",") if mapping else ())
+            for place in ((kind, name), (POLICY_ATTACHMENT, f"{kind.kind}:{name}")):
+                names.update(self._listed.get(place, {}).get("policies") or ())
+        for name in names:
+            stored, listed = self._files["policies.json"], self._listed.get((POLICY, name), {})
+            yield from filter(None, (stored.get(name), listed.get("policy")))

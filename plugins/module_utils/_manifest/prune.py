@@ -26,7 +26,7 @@ from .._engine.write import observe
 from .._resources.bucket.resource import tiers_of
 from .._resources.iam import IDENTITIES
 from .._resources.policy import BUILT_IN
-from .foreign import impostors
+from .foreign import spoofed
 from .manifest import MANIFEST
 
 PRUNABLE = (
@@ -69,7 +69,7 @@ class Pruning:
     force: bool = False
     keep: Container[str] = ()
     kept: list[dict[str, str]] = field(default_factory=list)
-    _impostors: Container[str] = field(default=(), init=False)
+    _spoofed: Container[str] = field(default=(), init=False)
 
     @property
     def failure(self) -> str:
@@ -118,7 +118,7 @@ class Pruning:
         own = _own(client, self.kinds)
         self.kept.clear()
         if {"users", "service_accounts"} & set(self.kinds):
-            self._impostors = impostors(source, self.keep)
+            self._spoofed = spoofed(source, self.keep)
         planned = {
             (outcome.wanted.resource.kind, outcome.wanted.name): outcome for outcome in outcomes
         }
@@ -166,7 +166,7 @@ class Pruning:
 
     def _is_foreign(self, who: Object) -> bool:
         kind, name = who
-        return name in self.keep and not (kind == "service_account" and name in self._impostors)
+        return name in self.keep and not (kind == "service_account" and name in self._spoofed)
 
     def _candidates(
         self, source: Source, planned: Mapping[Object, Outcome]

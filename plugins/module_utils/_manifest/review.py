@@ -16,21 +16,23 @@ import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from urllib.parse import quote, unquote
 
 from .._api.client import Client
-from .._api.errors import Problem, Rejected
-from .._engine.model import SENT, UNSEEN, Observed, Outcome, Plan, Wanted
+from .._engine.model import Outcome, Wanted
 from .._engine.plan import want
 from .._resources import exports, records
 from .._resources.account import DIFFERS, Account
 from .._resources.given import Given, who
-from .._resources.iam import root_name
+from .._resources.iam import IDENTITIES, root_name
 from .._resources.rotation import is_replaced
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
-from . import leftovers
+from . import leftovers, sites
+from .derived import Derived
+from .encryption import encrypt_settings
 from .powers import EVERYTHING, PUBLIC, scopes
+from .root import Root, lock
+from .sessions import end_sessions
 from .snapshot import Snapshot
 from .unlisted import ALIAS, Finding, Unlisted
 
@@ -38,14 +40,14 @@ REVIEW = {
     "answer": {"type": "str", "default": ""},
     "alias": {"type": "str", "required": True},
     "root_password": {"type": "str", "required": True, "no_log": True},
+    "encryption": {"type": "str", "default": ""},
     "own": {"type": "dict", "required": True, "no_log": True},
 }
 START = "start"
 _MC = "sudo /usr/local/bin/mc"
-_KIND, _ROOT = "review", "root"
-# Further entries of the record: another site has asked for a review of what sites do not share,
-# and a site has a copy of a key.
-_UNSHARED, _COPY = "unshared", "copy/"
+_KIND = "review"
+# A further entry of the record: another site has asked for a review of what sites do not share.
+_UNSHARED = "unshared"
 _WIDE = frozenset((EVERYTHING, _UNSHARED))
 
 
@@ -55,63 +57,60 @@ class Review:
 
     answer: START, or the code of the findings that the operator accepts.
     alias: mc's name for the cluster. own: the secret key of each account of the other roles.
+    encryption: identifies the encryption key, if there are previous ones.
     """
 
     answer: str
     alias: str
     root_password: str = field(repr=False)
+    encryption: str
     own: Mapping[str, str] = field(repr=False)
     findings: list[Finding] = field(default_factory=list, init=False)
-    _open: set[str] = field(default_factory=set, init=False)
-    # Root's rotation, if it has a new password.
-    rotated: list[Outcome] = field(default_factory=list, init=False)
+    root: Root = field(init=False)
     _name: str = field(default="", init=False)
     _recorded: set[str] = field(default_factory=set, init=False)
-    # The record of root's password if that is due, and root's name if the password has changed.
-    _root_record: tuple[str, list[str]] | None = field(default=None, init=False)
-    _new_root: str = field(default="", init=False)
+    _open: set[str] = field(default_factory=set, init=False)
+    _link: list[Finding] = field(default_factory=list, init=False)
+    # Whether accounts get random secret keys in place of their new ones.
+    _locked: bool = field(default=False, init=False)
 
-    def read(self, source: Snapshot) -> None:
-        """Find the open review, and notice a new root password."""
+    def read(self, source: Snapshot, master: str) -> None:
+        """Find the open review, and notice a new root password or master secret."""
         self._name = records.own_name(source, _KIND)
         self._recorded = records.read(source, _KIND).get(self._name, set())
         self._open = self._recorded | ({EVERYTHING} if self.answer == START else set())
-        if not self._name:
-            return
-        name = records.own_name(source, _ROOT)
-        entry = records.slow_hash(self.root_password, name)
-        known = records.read(source, name).get(name)
-        if known == {entry}:
-            return
-        root = root_name(source)
-        # The inventory may be one that only applies a manifest, or the hosts have yet to follow it.
-        if root and _answer(source.like(), root, self.root_password) != "SignatureDoesNotMatch":
-            self._root_record = name, [entry]
-            self._new_root = root if known else ""
-            self._open |= {EVERYTHING} if known else set()
+        self.root = Root(self.root_password, master)
+        self.root.read(source)
 
-    def begin(self, source: Snapshot, outcomes: Sequence[Outcome], given: Given) -> list[Wanted]:
+    def begin(
+        self, source: Snapshot, outcomes: Sequence[Outcome], given: Given, derived: Derived
+    ) -> list[Wanted]:
         """After the plan: open a review if it needs one. Return the own accounts to remove.
 
         Their roles create them again.
         """
-        ending = [one for one in outcomes if _ends(one)]
+        ending = [one for one in outcomes if _ends(one) or _has_ended(one, given, derived)]
         if ending and source.identities is None:
             source.take_identities()
-        self._open |= {scope for one in ending for scope in scopes(source, one)}
-        if any(is_replaced(one) and given.has_other_master(who(one.wanted)) for one in ending):
-            # The old master secret also derives the keys of accounts that have left the manifest.
+        self._open |= scopes(source, ending, outcomes) if ending else set()
+        # The old master secret also derives the keys of accounts that have left the manifest.
+        replaced = (who(one.wanted) for one in ending if is_replaced(one))
+        if derived.finds_exposed or any(map(given.has_other_master, replaced)):
+            self._open.add(EVERYTHING)
+        # Of linked sites, the one whose manifest has the accounts reviews them.
+        follows = _UNSHARED in self._open and all(
+            one.wanted.resource.kind not in IDENTITIES for one in outcomes
+        )
+        if self.root.changed and not follows:
             self._open.add(EVERYTHING)
         keys = [one.wanted.name for one in ending if one.wanted.resource is SERVICE_ACCOUNT]
         if not keys and not self._open & _WIDE:
             return []
         accounts = exports.accounts(source) or {}
-        self._open |= set(_copies(source, {key: accounts[key] for key in keys if key in accounts}))
-        if self._new_root:
-            own = [
-                name for name in self.own if accounts.get(name, {}).get("parent") == self._new_root
-            ]
-            self.rotated = [_rotation(self._new_root, own)]
+        self._open.update(
+            sites.copies(source, {one: accounts[one] for one in keys if one in accounts})
+        )
+        self.root.rotate(accounts, list(self.own))
         stale = [
             name
             for name, secret in self.own.items()
@@ -122,88 +121,85 @@ class Review:
             want(one, {one.key: name, "state": "absent"}) for one, name in zip(resources, stale)
         ]
 
-    def record(self, client: Client) -> None:
-        """Call this before the writes."""
-        if not self._name or self._open == self._recorded:
-            return
-        if EVERYTHING in self._open - self._recorded:
-            for site in leftovers.other_sites(client):
-                records.write(client, records.name_in(site["deploymentID"], _KIND), [_UNSHARED])
-        records.write(client, self._name, self._open)
+    def prepare(self, client: Client, outcomes: Sequence[Outcome]) -> None:
+        """Before the writes: record the review, and keep new secret keys from the old holders."""
+        if self.encryption:
+            encrypt_settings(client, self.encryption)
+        linked = sites.other_sites(client) if EVERYTHING in self._open else []
+        if linked:
+            self._link = sites.renew_link(client)
+        if self._name and self._open != self._recorded:
+            for site in linked if EVERYTHING not in self._recorded else ():
+                name = records.name_in(site["deploymentID"], _KIND)
+                records.write(client, name, {_UNSHARED, *records.read(client, name).get(name, ())})
+            records.write(client, self._name, self._open)
+        if self._open & _WIDE:
+            end_sessions(client)
+        if self.root.has_new_master and self._look(client, outcomes, planned=True):
+            self._locked = lock(outcomes)
 
     def finish(self, client: Client, outcomes: Sequence[Outcome], check: bool) -> None:
         """After the writes: fill `findings`, and close the review if there are none."""
-        if self._root_record and not check and not any(one.error for one in self.rotated):
-            records.write(client, *self._root_record)
+        if not check:
+            self.root.record(client, outcomes, self._locked)
         if not self._open:
             return
-        source = Snapshot(client)
-        source.take_buckets()
-        source.take_identities()
-        self.findings = list(self._find(source, outcomes))
-        if self.answer == self.code:
-            self.findings = []
+        self.findings = self._look(client, outcomes, planned=check)
         # A failed write may leave access that the manifest takes away.
-        failed = any(one.error for one in (*outcomes, *self.rotated))
+        failed = self._locked or any(one.error for one in (*outcomes, *self.root.outcomes))
         if not self.findings and not failed and not check and self._name:
             records.remove(client, self._name)
 
-    def _find(self, source: Snapshot, outcomes: Sequence[Outcome]) -> Iterator[Finding]:
+    def _look(self, client: Client, outcomes: Sequence[Outcome], planned: bool) -> list[Finding]:
+        """Return the findings, unless they are accepted. planned: nothing is written yet."""
+        source = Snapshot(client)
+        source.take_buckets()
+        source.take_identities()
+        going = _going(source, [*outcomes, *self.root.outcomes]) if planned else set()
+        findings = [*self._find(source, outcomes, going), *self._link]
+        return [] if self.answer == _code(findings) else findings
+
+    def _find(
+        self, source: Snapshot, outcomes: Sequence[Outcome], going: set[str]
+    ) -> Iterator[Finding]:
         patterns = [one.removeprefix(PUBLIC) for one in self._open if one.startswith(PUBLIC)]
         only_public = len(patterns) == len(self._open)
-        sites = [] if only_public else leftovers.other_sites(source)
+        linked = [] if only_public else sites.other_sites(source)
         unlisted = Unlisted(source, outcomes, ())
         if EVERYTHING not in self._open:
             for one in unlisted.findings(["buckets"] * bool(patterns)):
                 if any(fnmatchcase(one.name, pattern) for pattern in patterns):
                     yield one
         if self._open & _WIDE:
-            # Each site checks its own accounts. In check mode, those that go still exist.
+            # Each site checks its own accounts.
             others = [
                 f"oracle1-{role}-{site['name']}"
                 for role in ("prometheus", "backup")
-                for site in sites
+                for site in linked
             ]
             spared = {(USER.kind, name) for name in (*self.own, *others)}
-            spared |= {
-                (SERVICE_ACCOUNT.kind, name)
-                for name in (*self.own, *_going(source, [*outcomes, *self.rotated]))
-            }
+            spared |= {(SERVICE_ACCOUNT.kind, name) for name in (*self.own, *going)}
             found = unlisted.findings() if EVERYTHING in self._open else _of_root(source, unlisted)
             yield from (one for one in found if (one.kind, one.name) not in spared)
             yield from leftovers.other_secrets(source, outcomes)
-            yield from leftovers.rules(source, outcomes, sites, EVERYTHING in self._open)
+            yield from leftovers.other_owners(outcomes)
+            yield from leftovers.rules(source, outcomes, linked, EVERYTHING in self._open)
             yield from leftovers.settings(source, outcomes)
         if EVERYTHING in self._open:
-            yield from leftovers.links(outcomes, sites)
-        for site in sites:
-            yield from self._on_site(source, site, outcomes)
-
-    def _on_site(
-        self, source: Snapshot, site: Mapping[str, str], outcomes: Sequence[Outcome]
-    ) -> Iterator[Finding]:
-        name = records.name_in(site["deploymentID"], _KIND)
-        is_new = EVERYTHING not in self._recorded
-        if EVERYTHING in self._open and (is_new or name in records.read(source, name)):
-            said = "has settings and keys of its own: run configure.yml with its inventory"
-            yield Finding("site", site["name"], said, [])
-        start = f"{_COPY}{quote(site['name'], '')}/"
+            yield from leftovers.links(outcomes, linked)
         secrets = {one.wanted.name: one.wanted.secret for one in outcomes if _is_key(one)}
-        for key in sorted(
-            unquote(one[len(start) :]) for one in self._open if one.startswith(start)
-        ):
-            code = _answer(
-                source.like(endpoint=[site["endpoint"]]), key, secrets.get(key) or "-" * 8
-            )
-            if code not in ("", "InvalidAccessKeyId"):
-                command = ("admin", "user", "svcacct", "rm", "--", site["name"], key)
-                said = f"the site {site['name']} still has this key of root: run the command there"
-                yield Finding(SERVICE_ACCOUNT.kind, key, said, [command])
+        for site in linked:
+            if self._awaits(source, site):
+                said = "has settings and keys of its own: run configure.yml with its inventory"
+                yield Finding("site", site["name"], said, [])
+            yield from sites.remaining_copies(source, site, self._open, secrets)
 
-    @property
-    def code(self) -> str:
-        text = json.dumps([[one.kind, one.name, one.access] for one in self.findings])
-        return "accept-" + hashlib.sha256(text.encode()).hexdigest()[:10]
+    def _awaits(self, source: Snapshot, site: sites.Site) -> bool:
+        """Two sites that both review everything do not wait for each other."""
+        name = records.name_in(site["deploymentID"], _KIND)
+        theirs = records.read(source, name).get(name, set())
+        is_asked = EVERYTHING not in self._recorded or _UNSHARED in theirs
+        return EVERYTHING in self._open and is_asked and EVERYTHING not in theirs
 
     def result(self) -> list[dict[str, object]]:
         return [{**one.described(), "commands": self._commands(one)} for one in self.findings]
@@ -221,34 +217,29 @@ class Review:
             + "".join(f"\n    {command}" for command in self._commands(one))
             for one in self.findings
         ]
-        return "\n".join(
-            [
-                "An account whose secret key has ended could grant access, and the manifest does "
-                "not list this:",
-                *lines,
-                "Run each command on a node, or add the object to the manifest, and run again. To "
-                f"keep exactly these, add -e minio_configure_review={self.code}",
-            ]
-            * bool(lines)
+        heading = (
+            "An account whose secret key has ended could grant access, and the manifest does not "
+            "list this:"
         )
+        locked = (
+            "The old master secret could read the secret key of every account, so remove unlisted "
+            "accounts, or add them to the manifest. The manifest's accounts get their new secret "
+            "keys when nothing is left that could read them. Their old keys no longer work."
+        )
+        advice = (
+            "Run each command on a node, or add the object to the manifest, and run again. To "
+            f"keep exactly these, add -e minio_configure_review={_code(self.findings)}"
+        )
+        if not lines:
+            return (
+                "The old secret keys no longer work: run again to set the new ones" * self._locked
+            )
+        return "\n".join([heading, *lines, *[locked] * self._locked, advice])
 
 
-def _rotation(root: str, kept: Sequence[str]) -> Outcome:
-    """To rotating(), root is a user whose secret key is replaced."""
-    wanted = Wanted(USER, root, present=True, values={}, options={"keep_access_keys": kept})
-    before, after = ({"name": root, "secret_key": mark} for mark in (UNSEEN, SENT))
-    return Outcome(wanted, Plan(before, after, True), observed=Observed({}, {DIFFERS: True}))
-
-
-def _copies(source: Snapshot, keys: Mapping[str, Mapping[str, str]]) -> Iterator[str]:
-    """Linked sites do not share the changes of root's keys, which with LDAP are all users."""
-    sites = leftovers.other_sites(source) if keys else []
-    root = root_name(source) if sites else ""
-    for name, key in keys.items():
-        for site in sites if key["parent"] == root else ():
-            code = _answer(source.like(endpoint=[site["endpoint"]]), name, key["secretKey"])
-            if code not in ("SignatureDoesNotMatch", "InvalidAccessKeyId"):
-                yield f"{_COPY}{quote(site['name'], '')}/{quote(name, '')}"
+def _code(findings: Sequence[Finding]) -> str:
+    text = json.dumps([[one.kind, one.name, one.access] for one in findings])
+    return "accept-" + hashlib.sha256(text.encode()).hexdigest()[:10]
 
 
 def _of_root(source: Snapshot, unlisted: Unlisted) -> Iterator[Finding]:
@@ -267,25 +258,28 @@ def _ends(outcome: Outcome) -> bool:
     return is_account and (is_replaced(outcome) or outcome.plan.action == "removed")
 
 
+def _has_ended(outcome: Outcome, given: Given, derived: Derived) -> bool:
+    """Whether a rotation finds its account removed, or replaced by one that it cannot change."""
+    wanted, observed = outcome.wanted, outcome.observed
+    if not isinstance(wanted.resource, Account) or wanted.secret is None:
+        return False
+    is_gone = bool(outcome.error and observed.facts.get(DIFFERS)) if observed else not outcome.error
+    account = who(wanted)
+    return is_gone and (
+        derived.is_raised(wanted)
+        or (given.is_readable(account) and not given.gave(account, wanted.secret))
+    )
+
+
 def _going(source: Snapshot, outcomes: Sequence[Outcome]) -> set[str]:
     """Return the access keys that go with a user or with its secret key."""
-    removed = {one.wanted.name for one in outcomes if one.wanted.resource is USER and _ends(one)}
-    removed -= {one.wanted.name for one in outcomes if one.wanted.present}
+    kept = {
+        one.wanted.name: one.wanted.options.get("keep_access_keys") or ()
+        for one in outcomes
+        if one.wanted.resource is USER and _ends(one)
+    }
     keys = (source.identities or {}).get("svcaccts.json", {})
-    going = {name for name, key in keys.items() if key["parent"] in removed}
-    return going.union(*(one.notes.get("removed_access_keys", ()) for one in outcomes))
-
-
-def _answer(client: Client, access_key: str, secret_key: str) -> str:
-    """Sign a request. Return "" if the server takes the keys, or else what it responds."""
-    account = client.like(access_key=access_key, secret_key=secret_key, session_token=None)
-    try:
-        account.s3("GET", attempt="try a secret key")
-    except Rejected as error:
-        return "" if error.code == "AccessDenied" else error.code
-    except Problem as problem:
-        return type(problem).__name__
-    return ""
+    return {name for name, key in keys.items() if name not in kept.get(key["parent"], (name,))}
 
 
 def _printable(text: str) -> str:

@@ -42,16 +42,16 @@ class Finding:
 
 class Unlisted:
     """keep: names of the accounts and policies that other tasks manage.
-    impostors: the access keys among them that another user owns."""
+    spoofed: the access keys among them that another user owns."""
 
     def __init__(
         self,
         source: Source,
         outcomes: Sequence[Outcome],
         keep: Container[str],
-        impostors: Container[str] = (),
+        spoofed: Container[str] = (),
     ) -> None:
-        self._source, self._keep, self._impostors = source, keep, impostors
+        self._source, self._keep, self._spoofed = source, keep, spoofed
         self._planned = {
             (outcome.wanted.resource.kind, comparable(outcome.wanted.name)): outcome
             for outcome in outcomes
@@ -94,8 +94,8 @@ class Unlisted:
             return _NONE
         there: Mapping[str, Any] = {**observed.values, **(outcome.plan.after if outcome else {})}
         attachment = self._planned.get(("policy_attachment", comparable(f"{resource.kind}:{name}")))
-        is_impostor = key == "service_accounts" and name in self._impostors
-        known = self._keep if name in self._keep and not is_impostor else ()
+        is_spoofed = key == "service_accounts" and name in self._spoofed
+        known = self._keep if name in self._keep and not is_spoofed else ()
         said, extras = [], {}
         if not outcome and not known:
             said.append(f"a key of {there['user']}" if there.get("user") else "exists")

@@ -40,13 +40,19 @@ def differs(source: Source, wanted: Wanted, answer: Mapping[str, Any]) -> bool |
         return wanted.earlier.facts.get(DIFFERS)
     if not wanted.compares_secret:
         return None
-    account = source.like(access_key=wanted.name, secret_key=wanted.secret, session_token=None)
+    code = log_in(source, wanted.name, wanted.secret)
+    if code in ("", "SignatureDoesNotMatch"):
+        return bool(code)
+    # The server refuses a disabled or expired account before it checks the signature.
+    stored = (exports.accounts(source) or {}).get(wanted.name)
+    return None if stored is None else stored["secretKey"] != wanted.secret
+
+
+def log_in(source: Source, access_key: str, secret_key: str) -> str:
+    """Sign a request. Return "" if the server takes the keys, or else its error code."""
+    account = source.like(access_key=access_key, secret_key=secret_key, session_token=None)
     try:
         account.s3("GET", attempt="log in with its secret key")
     except Rejected as error:
-        if error.code in ("SignatureDoesNotMatch", "AccessDenied"):
-            return error.code == "SignatureDoesNotMatch"
-        # The server refuses a disabled or expired account before it checks the signature.
-        stored = (exports.accounts(source) or {}).get(wanted.name)
-        return None if stored is None else stored["secretKey"] != wanted.secret
-    return False
+        return "" if error.code == "AccessDenied" else error.code or str(error.status)
+    return ""

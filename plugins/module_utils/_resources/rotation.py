@@ -13,6 +13,7 @@ import contextlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
+from functools import partial
 from typing import Any
 
 from .._api.client import Client
@@ -65,7 +66,7 @@ def rotating(
         # Before the writes, because the next run could not see what an interrupted one has left.
         rotation.retire(replaced, removed)
         gone = [one.wanted.name for one in removed if one.wanted.resource is USER]
-        list(each(rotation.revoke_tokens, gone))
+        list(each(partial(revoke_tokens, client), gone))
         list(each(rotation.revoke, users))
     yield
     if not check_mode and users:
@@ -175,19 +176,10 @@ class _Rotation:
         kept = outcome.wanted.options.get("keep_access_keys") or ()
         return [key for key in self._of(outcome.wanted.name) if not self._stays(key, key in kept)]
 
-    def revoke_tokens(self, user: str) -> Problem | None:
-        query = {"user": user, "fullRevoke": "true"}
-        attempt = "revoke its temporary credentials"
-        try:
-            self._client.admin("POST", "revoke-tokens/builtin", query, attempt=attempt)
-        except Problem as problem:
-            return problem
-        return None
-
     def revoke(self, outcome: Outcome) -> Problem | None:
         """Revoke what a user has made. Return an error if something may still work."""
         user = outcome.wanted.name
-        problem = self.revoke_tokens(user)
+        problem = revoke_tokens(self._client, user)
         # Old releases of MinIO cannot revoke, which matters only if there is something to revoke.
         if isinstance(problem, Rejected) and problem.status != 500 and not self._tokens.get(user):
             problem = None
@@ -222,6 +214,15 @@ class _Rotation:
         with contextlib.suppress(Rejected):
             keys = keys.union(self._unlisted(outcome))
         return {"removed_access_keys": sorted(keys), "revoked_tokens": self._tokens.get(user, [])}
+
+
+def revoke_tokens(client: Client, user: str) -> Problem | None:
+    query, attempt = {"user": user, "fullRevoke": "true"}, "revoke its temporary credentials"
+    try:
+        client.admin("POST", "revoke-tokens/builtin", query, attempt=attempt)
+    except Problem as problem:
+        return problem
+    return None
 
 
 def _keys(client: Client, user: str) -> list[str]:

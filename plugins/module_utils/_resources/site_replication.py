@@ -302,6 +302,11 @@ def _default_retentions(client: Client) -> dict[str, bytes]:
     return {bucket: document for bucket, document in found.items() if b"<Rule>" in document}
 
 
+def renew_secret(client: Client) -> None:
+    """The default build gives the link a new secret key if it is asked to remove no site."""
+    _send(client, "remove", {}, "replace the secret key that links the sites")
+
+
 def _send(
     client: Client,
     command: str,

@@ -50,6 +50,7 @@ RUN_OPTIONS: dict[str, Any] = {
     "grafana_install": [True],
     "inventory_variables": None,
     "encryption": encryption.wanted({}),
+    "reads_previous_keys": True,
     "release": "",
     "releases": [],
     # The optional APIs that the release will serve.

@@ -26,7 +26,8 @@ ADDRESS = "ansible_host"
 AWX = "minio_awx_"
 # Matches the names of variables that this file skips, because variables.py validates them.
 ELSEWHERE = re.compile(
-    r"minio_(cluster_name|master_secret|server_(hosts|drives|pools|parity|settings|root_user|root_password|api_port|console_port)"
+    r"minio_(cluster_name|master_secret|previous_master_secrets"
+    r"|server_(hosts|drives|pools|parity|settings|root_user|root_password|api_port|console_port)"
     r"|tls_source|lb_port|lb_console_port|release)"
 )
 

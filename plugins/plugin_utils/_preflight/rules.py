@@ -120,7 +120,7 @@ TEXTS = (
         "map each secret's name to a positive integer, for example `root: 2`",
     ),
     like(
-        r"minio_server_encryption_key",
+        r"minio_server_(encryption_key|previous_encryption_keys)",
         r"[^\s:/]+:[A-Za-z0-9+/]{43}=\s*",
         "write NAME:KEY, where KEY is 32 bytes in base64",
     ),

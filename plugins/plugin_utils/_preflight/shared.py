@@ -40,6 +40,7 @@ READERS: dict[str, tuple[str, ...]] = {
             "minio_server_optional_apis",
             "minio_server_encryption",
             "minio_server_encryption_key",
+            "minio_server_previous_encryption_keys",
             "minio_server_manage_hosts_file",
             "minio_watchdog_vote_port",
             "minio_release",

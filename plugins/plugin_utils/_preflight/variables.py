@@ -13,7 +13,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
 
-from .._secrets.derive import stray
+from .._secrets.derive import PREVIOUS, check_previous, stray
 from .._topology.topology import plan
 from . import addresses, credentials, domain, encryption, growth, shared
 from . import options as preflight_options
@@ -41,6 +41,7 @@ VARIABLES = {
     "manage_hosts_file": "minio_server_manage_hosts_file",
     "settings": shared.SETTINGS,
     "master": credentials.MASTER,
+    "previous": PREVIOUS,
     "user": credentials.USER,
     "password": credentials.PASSWORD,
 }
@@ -423,6 +424,7 @@ def _check_credentials(servers: Sequence[Input], problems: list[str]) -> None:
     for entry in servers:
         if not _unresolved(entry, credentials.MASTER):
             problems.extend(credentials.check_master(entry.get("master")))
+        problems.extend(check_previous(entry.get("master"), entry.get("previous") or ()))
         # Skip the root credential check if both the master secret and the root password are
         # missing. The default password is derived from the master secret, so one error is enough.
         if (entry.get("master") or entry.get("password")) and not (

@@ -11,13 +11,11 @@ from typing import Any
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.escapes import unescaped
 from ansible_collections.oracle1.minio.plugins.module_utils._resources.exports import fingerprint
 
-from .derive import Secrets
+from .derive import NEAR, Secrets
 
 # Manifest section -> (the option that names an account, the prefix of its secret's name).
 # For example, the secret key of the user "ocr" is derived under the name "user:ocr".
 ACCOUNTS = {"users": ("name", "user"), "service_accounts": ("access_key", "service_account")}
-# How many key versions around the current one are looked at. A key version may be a date.
-NEAR = 100
 
 
 def _named(manifest: Mapping[str, Any], key: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
@@ -50,16 +48,18 @@ def with_secrets(
 
 def described(manifest: Mapping[str, Any], secrets: Secrets) -> dict[str, Any]:
     """Return the option `derived` of the apply module. See its class Derived."""
-    names, implied, raised, superseded = {}, [], [], set()
+    names, implied, raised, superseded, exposed = {}, [], [], set(), set()
     for name, entry in (one for key in ACCOUNTS for one in _named(manifest, key)):
         now = secrets.generation(name)
-        for generation in {1, *range(max(1, now - NEAR), now + 1)}:
+        for generation in secrets.generations_so_far(name):
+            exposed |= {
+                fingerprint(one.get(name, generation=generation)) for one in secrets.previous
+            }
             secret = secrets.get(name, generation=generation)
             if generation == now and _derives(entry):
                 names[fingerprint(secret)] = name
                 implied += [] if entry.get("update_secret") else [fingerprint(secret)]
-                if now > 1 and entry.get("update_secret") == "on_create":
-                    raised.append(fingerprint(secret))
+                raised += [fingerprint(secret)] * (now > 1)
             elif secret != entry.get("secret_key") or entry.get("state") == "absent":
                 superseded.add(fingerprint(secret))
     return {
@@ -67,6 +67,8 @@ def described(manifest: Mapping[str, Any], secrets: Secrets) -> dict[str, Any]:
         "implied": implied,
         "raised": raised,
         "superseded": sorted(superseded),
+        "exposed": sorted(exposed),
+        "has_previous": bool(secrets.previous),
         "key": secrets.get("given", generation=0),
     }
 

@@ -24,6 +24,9 @@ ALPHABET = string.ascii_letters + string.digits
 # Length of a derived secret: the most that MinIO accepts for a service account's secret key.
 LENGTH = 40
 MASTER, CLUSTER = "minio_master_secret", "minio_cluster_name"
+PREVIOUS = "minio_previous_master_secrets"
+# How many key versions around the current one are looked at. A key version may be a date.
+NEAR = 100
 
 
 def octets(master: str, length: int, *label: Any) -> bytes:
@@ -68,8 +71,25 @@ def stray(master: Any) -> str:
     return f"{MASTER} {' and '.join(found)}" if found else ""
 
 
+def check_previous(master: Any, previous: Any) -> list[str]:
+    """Report previous master secrets that are no strings, or that include the current one."""
+    if not isinstance(previous, (list, tuple)):
+        return [f'{PREVIOUS} is not a list; write it as ["OLD SECRET"]']
+    if not all(one and isinstance(one, str) for one in previous):
+        return [f"{PREVIOUS} has an entry that is empty or not a string; put each secret in quotes"]
+    if master in previous:
+        return [
+            f"{PREVIOUS} has the value of {MASTER}; give {MASTER} a new value, for example from "
+            "`openssl rand -base64 36`"
+        ]
+    return []
+
+
 class Secrets:
-    """Derives a cluster's passwords and secret keys by name, such as "root" or "user:ocr"."""
+    """Derives a cluster's passwords and secret keys by name, such as "root" or "user:ocr".
+
+    previous: the same for each previous master secret.
+    """
 
     def __init__(
         self,
@@ -77,6 +97,7 @@ class Secrets:
         cluster: Any,
         generations: Mapping[str, Any] | None = None,
         former: Files | None = None,
+        previous: Any = (),
     ) -> None:
         if not master:
             raise ValueError(
@@ -91,12 +112,20 @@ class Secrets:
             )
         self.master, self.cluster, self.generations = master, str(cluster), generations or {}
         self.former = former
+        if problems := check_previous(master, previous):
+            raise ValueError(problems[0])
+        self.previous: list[Secrets] = [Secrets(one, cluster, generations) for one in previous]
 
     def generation(self, name: str) -> int:
         written = self.generations.get(name, 1)
         if not str(written).isdecimal():
             raise ValueError(f"{GENERATIONS}: {name} is {written}; give a whole number, such as 2")
         return int(written)
+
+    def generations_so_far(self, name: str) -> list[int]:
+        """Return the current key version, those shortly before it, and the first."""
+        now = self.generation(name)
+        return sorted({1, *range(max(1, now - NEAR), now + 1)}, reverse=True)
 
     def get(self, name: str, length: int = LENGTH, generation: int | None = None) -> str:
         generation = self.generation(name) if generation is None else generation
@@ -115,4 +144,6 @@ def from_variables(variables: Mapping[str, Any], templar: Any, loader: Any) -> S
     # The default cluster name "oracle1" is repeated below, because this code also runs outside the
     # roles, where role defaults are undefined.
     former = Files(variables, templar, loader)
-    return Secrets(master, cluster or "oracle1", merged(variables, templar, loader), former)
+    previous = templar.template(variables.get(PREVIOUS)) or ()
+    generations = merged(variables, templar, loader)
+    return Secrets(master, cluster or "oracle1", generations, former, previous)

@@ -15,7 +15,7 @@ from .derive import GENERATIONS, MASTER
 # The collection's own accounts, whose keys the hosts store.
 OWN_ACCOUNTS = ("user:prometheus", "user:oracle1-backup")
 # Prefixes of the variables that only calls of MinIO's API read.
-API_ONLY = ("minio_accounts", "minio_secret_update")
+API_ONLY = ("minio_accounts", "minio_configure_review", "minio_secret_update")
 
 
 def digest(

@@ -12,7 +12,7 @@ from __future__ import annotations
 import datetime as dt
 import functools
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Callable
 
@@ -47,6 +47,10 @@ class KeyPair:
     certificate: str
     key: str
     identifier: str
+
+
+# Returns the CA of a generation.
+Maker = Callable[[int], KeyPair]
 
 
 @functools.lru_cache(maxsize=16)
@@ -116,15 +120,19 @@ def kept(certificate: str, key: str, passphrase: str) -> KeyPair | None:
     return KeyPair(_pem(certificates[0]), _plain(private), identifier.digest.hex(":"))
 
 
-def recipient(
-    master: str, cluster: str, generation: int, former: tuple[str, str, str] = ("", "", "")
-) -> KeyPair:
-    """The key pair that encrypts and decrypts backups.
+def recipient(secrets: derive.Secrets, former: tuple[str, str, str] = ("", "", "")) -> KeyPair:
+    """The certificate that encrypts backups, with all keys that may decrypt one, the newest first.
 
     `former`: the certificate, key and passphrase that version 0.1.0 of this collection stored. They
     count as generation 1. The key is empty if the operator keeps it offline.
     """
-    own = key_pair(master, cluster, "backup", f"{cluster} MinIO backups", generation)
+    generation = secrets.generation("backup")
+    pairs = [
+        key_pair(one.master, one.cluster, "backup", f"{one.cluster} MinIO backups", number)
+        for one in (secrets, *secrets.previous)
+        for number in secrets.generations_so_far("backup")
+    ]
+    own = replace(pairs[0], key="".join(pair.key for pair in pairs))
     certificate, key, passphrase = former
     if key:
         place = "minio_backup_recipient_key_file (.backup/recipient.key beside the inventory)"
@@ -155,11 +163,13 @@ class Host:
     """The CA versions that a host trusts, and the version that signed the host's certificate.
 
     `foreign`: the names of trusted CAs that do not belong to this cluster.
+    `is_replaced`: whether the host trusts the CA of a previous master secret.
     """
 
     trusted: frozenset[int]
     issuer: int | None
     foreign: tuple[str, ...]
+    is_replaced: bool
 
 
 def host_certificates(
@@ -185,18 +195,23 @@ def plan(
     hosts: Mapping[str, Mapping[str, str]] | None = None,
     phase: str = "keep",
     former: KeyPair | None = None,
+    previous: Iterable[str] = (),
+    may_replace: bool = False,
 ) -> dict[str, Any]:
     """Decide which versions of the CA the hosts must trust, and which one signs certificates.
 
     plugins/lookup/authority.py documents the result.
     `hosts`: the PEM texts `ca` and `certificate` of each host, "" for a missing file.
     `former`: the CA of release 0.1.0, which counts as generation 0.
+    `previous`: the previous master secrets. Their CAs are never trusted again.
     """
 
     def make(number: int) -> KeyPair:
         return former if former and number == 0 else derived(master, cluster, number)
 
-    seen = {name: _host(files, make, generation) for name, files in (hosts or {}).items()}
+    earlier = [functools.partial(derived, one, cluster) for one in previous]
+    seen = {name: _host(files, make, earlier) for name, files in (hosts or {}).items()}
+    replaced = [name for name, host in seen.items() if host.is_replaced]
     # The CA versions to trust: those that the hosts trust now, or else the configured version. A
     # call without hosts builds the CA bundle for clients. That bundle also has the previous
     # version, in case a rotation is in progress.
@@ -209,6 +224,12 @@ def plan(
     # CA issues certificates only after all hosts trust it.
     signs = max(issuers or ({generation} if generation in trusted else trusted))
     problems = _problems(seen, cluster, generation, phase)
+    if replaced and not may_replace:
+        problems.append(
+            f"the hosts {', '.join(replaced)} still have the CA of a previous master secret. Only "
+            "a whole run replaces it, because MinIO stops meanwhile: run site.yml, without --limit "
+            "and --tags. If a node is down and cannot return, add -e minio_server_allow_down=true"
+        )
     if phase == "trust":
         trusted |= {generation}
     elif phase == "issue":
@@ -234,6 +255,7 @@ def plan(
             "issue": late or (bool(seen) and not started),
             "drop": any(host.trusted != {generation} for host in seen.values()),
         },
+        "replaced": replaced,
         "problems": problems,
     }
 
@@ -250,7 +272,8 @@ def _problems(seen: Mapping[str, Host], cluster: str, generation: int, phase: st
             "Continuing would replace every certificate, and the nodes would no longer trust each "
             f"other. Correct {derive.MASTER} or {derive.CLUSTER} ({cluster}); for a cluster of "
             "collection release 0.1.0, restore ca.crt and ca.key to .pki beside the inventory. If "
-            "the master secret is lost, see docs/emergencies.md#the-vault-is-lost"
+            f"you are changing the master secret, put the old one into {derive.PREVIOUS}. If it is "
+            "lost, see docs/emergencies.md#the-vault-is-lost"
         )
     if generation == 1 and phase != "keep" and any(0 in host.trusted for host in seen.values()):
         found.append(
@@ -279,12 +302,14 @@ def _problems(seen: Mapping[str, Host], cluster: str, generation: int, phase: st
     return found
 
 
-def _host(files: Mapping[str, str], make: Callable[[int], KeyPair], newest: int) -> Host:
-    trusted, foreign = set(), []
+def _host(files: Mapping[str, str], make: Maker, earlier: Sequence[Maker]) -> Host:
+    trusted, foreign, is_replaced = set(), [], False
     for certificate in _certificates(files.get("ca")):
         number = _generation(certificate, make)
         if number is not None:
             trusted.add(number)
+        elif any(_generation(certificate, one) for one in earlier):
+            is_replaced = True
         else:
             sha256 = certificate.fingerprint(hashes.SHA256()).hex(":").upper()
             foreign.append(f"{certificate.subject.rfc4514_string()} (SHA-256 {sha256})")
@@ -292,10 +317,10 @@ def _host(files: Mapping[str, str], make: Callable[[int], KeyPair], newest: int)
     issuer = next(
         (number for number in trusted if own and _signer(own[0]) == make(number).identifier), None
     )
-    return Host(frozenset(trusted), issuer, tuple(foreign))
+    return Host(frozenset(trusted), issuer, tuple(foreign), is_replaced)
 
 
-def _generation(certificate: Any, make: Callable[[int], KeyPair]) -> int | None:
+def _generation(certificate: Any, make: Maker) -> int | None:
     """Which version of the cluster's CA this certificate is, or None for an unrelated CA."""
     if make(0).certificate == _pem(certificate):
         return 0

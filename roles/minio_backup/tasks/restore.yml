@@ -75,3 +75,9 @@
     fail_msg: "{{ __minio_backup_restored.restore.problems | join('; ') }}"
     quiet: true
   run_once: true
+
+# The backup may have the secret keys of a leaked master secret.
+- name: restore | Replace the secret keys of previous master secrets
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_configure
+  when: minio_previous_master_secrets | length > 0 and not ansible_check_mode

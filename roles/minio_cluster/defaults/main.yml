@@ -9,10 +9,13 @@ minio_cluster_name: oracle1
 # Required: minio_master_secret, a random string of at least 32 characters. Store it in Ansible Vault. The private CA and all credentials that you do
 # not set are derived from it, so a controller needs only the inventory and the vault.
 
+# The master secrets that the cluster had before, also in the vault. Add the old one when you change it. Old backups and encrypted objects need it.
+minio_previous_master_secrets: []
+
 # Key version of each generated credential. Raise a number to rotate that credential, for example {root: 2, "user:ocr": 3}.
 minio_secret_generations: {}
 
-# Set to true for one run after you change the master secret, so that existing users and service accounts get their new secret keys.
+# Set to true for one run to give the derived secret keys also to accounts that have others, such as adopted ones.
 minio_secret_update: false
 
 # Set to true in the inventory of a test cluster that is a copy of another one. It then refuses the real cluster, and only reads the backup site.
@@ -66,9 +69,10 @@ minio_server_optional_apis: []
 # It cannot be turned off again, so a cluster that was installed without it must set this variable (docs/encryption.md).
 minio_server_encryption: buckets
 
-# The key for encryption at rest, as NAME:KEY. The default is derived from the master secret. Before
-# you change the master secret, set this variable to the current key.
+# The key for encryption at rest, as NAME:KEY. The default is derived from the master secret.
 minio_server_encryption_key: "minio:{{ lookup('oracle1.minio.secret', 'encryption', length=32) | b64encode }}"
+# The keys that the cluster had before, and that minio_previous_master_secrets does not derive. They only decrypt.
+minio_server_previous_encryption_keys: []
 
 # --- Addresses and ports -----------------------------------------------------------------------------------------------
 

@@ -19,6 +19,15 @@ argument_specs:
         type: str
         required: true
         no_log: true
+      minio_previous_master_secrets:
+        description:
+          - The master secrets that the cluster had before, stored in Ansible Vault. To change the master secret, add the old one here.
+          - Keep them, because they open old backups and encrypted objects. They give no access to the cluster.
+        type: list
+        elements: str
+        default: []
+        no_log: true
+        version_added: 3.0.0
       minio_secret_generations:
         description:
           - >-
@@ -30,8 +39,7 @@ argument_specs:
         default: {}
       minio_secret_update:
         description: >-
-          Whether to reset the secret keys of existing users and service accounts to the derived ones. Set it for one run after you change the master
-          secret.
+          Whether to give the derived secret keys also to users and service accounts that have others, such as adopted ones. Set it for one run.
         type: bool
         default: false
       minio_drill:
@@ -175,10 +183,18 @@ argument_specs:
       minio_server_encryption_key:
         description:
           - Key for encryption at rest, as C(NAME:KEY), where KEY is 32 bytes in base64.
-          - By default it is derived from the master secret. Set the old key here before you change that secret, or accounts, settings and
-            encrypted objects become unreadable.
+          - By default it is derived from the master secret. To replace a key of your own, add it to O(minio_server_previous_encryption_keys).
         type: str
         no_log: true
+      minio_server_previous_encryption_keys:
+        description:
+          - The keys for encryption at rest that the cluster had before, each with the name of the current key. They only decrypt.
+          - The keys of O(minio_previous_master_secrets) need no entry. Only the default build reads previous keys.
+        type: list
+        elements: str
+        default: []
+        no_log: true
+        version_added: 3.0.0
       minio_lb_port:
         description: S3 port of the load balancers.
         type: int

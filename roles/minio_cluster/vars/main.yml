@@ -62,7 +62,11 @@ __minio_ca: >-
 # The TLS certificates that this run has read from each host. During a CA rotation, they show which CAs a host trusts and which CA signed its certificate.
 __minio_tls_hosts: "{{ __minio_hosts | oracle1.minio.host_certificates(hostvars) }}"
 # The private CA: its key, its certificate and the bundle to trust. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
-__minio_tls_ca: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep')) }}"
+__minio_tls_ca: "{{ lookup('oracle1.minio.authority', hosts=__minio_tls_hosts, phase=__minio_tls_phase | default('keep'), may_replace=__minio_is_whole) }}"
+# Whether this run deploys all services on all hosts that answer, and then applies the manifest.
+__minio_is_whole: >-
+  {{ __minio_is_site is defined and ansible_limit is not defined and 'all' in ansible_run_tags and not __minio_is_frozen
+  and not ansible_skip_tags | intersect(['server', 'minio_server_service', 'lb', 'tls']) }}
 
 # Removes the digest that playbooks/_end.yml records. A run does this before it gives a host other credentials.
 __minio_undeployed: [{path: /run/oracle1-minio-deployed, state: absent}]
@@ -196,10 +200,10 @@ __minio_release_builds: >-
   {{ __minio_release_entries | oracle1.minio.release_builds(minio_release, minio_release_corrections, minio_release_source | default('auto'),
   minio_release_files | default({})) }}
 __minio_release: "{{ __minio_release_builds.release }}"
+__minio_open_advisories: >-
+  {{ (__minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release) | last).advisories | default([]) }}
 # Whether to look for Deny statements in bucket policies that the running server ignores, and that this build will enforce.
-__minio_checks_denies: >-
-  {{ not minio_enforce_bucket_deny | bool and '.oracle1.' in __minio_release and 'ORACLE1-2026-030' not in
-  (__minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release) | last).advisories | default([]) }}
+__minio_checks_denies: "{{ not minio_enforce_bucket_deny | bool and '.oracle1.' in __minio_release and 'ORACLE1-2026-030' not in __minio_open_advisories }}"
 __minio_lockout_advice: >-
   The running server applies a Deny in a bucket policy only to anonymous requests. The new one applies it to everybody, also to root.
   Change the statements below in the manifest and on the running cluster (docs/update.md, "A Deny in a bucket policy"),

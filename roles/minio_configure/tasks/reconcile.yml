@@ -10,6 +10,7 @@
       answer: "{{ minio_configure_review }}"
       alias: "{{ minio_cluster_name }}"
       root_password: "{{ minio_server_root_password }}"
+      encryption: "{{ lookup('oracle1.minio.encryption_keys').check }}"
       own: "{{ __minio_configure_own }}"
     unlisted: "{{ minio_configure_unlisted if ansible_check_mode else 'ignore' }}"
     # If one part has replaced another, undef() fails the task, even in playbooks that skip preflight.

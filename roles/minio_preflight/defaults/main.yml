@@ -14,7 +14,7 @@ minio_preflight_min_capacity: 100
 # two writes to a key can make the older write win. NTP keeps the skew at milliseconds; 2 s leaves room for measurement error.
 minio_preflight_clock_skew: 2
 
-# Set for the one run that switches an encrypted cluster to another KMS, to confirm that the new KMS has the old key (docs/encryption.md).
+# Set for one run, to confirm that a new KMS has the old key, or that no object needs a previous key that goes (docs/encryption.md).
 minio_preflight_key_moved: false
 
 # Set to rebuild a cluster whose master secret begins or ends with a line break or another invisible character (docs/credentials.md).

@@ -17,7 +17,7 @@ argument_specs:
         type: bool
         default: false
       minio_preflight_key_moved:
-        description: Confirms, for one run, that the old encryption key has been imported into the new KMS.
+        description: Confirms, for one run, that the new KMS has the old encryption key, or that no object needs a previous key that goes.
         type: bool
         default: false
       minio_preflight_keep_master_secret:

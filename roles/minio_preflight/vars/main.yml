@@ -60,7 +60,8 @@ __minio_preflight_compared: >-
 # Conflicts between the private CA and the certificates on the hosts. During a CA rotation, rotate_ca.yml sets __minio_tls_phase to the current step.
 __minio_preflight_ca_problems: >-
   {{ lookup('oracle1.minio.authority', hosts=dict(ansible_play_hosts | zip(__minio_preflight_all_hosts | map(attribute='facts.certificates'))),
-  phase=__minio_tls_phase | default('keep')).problems if minio_tls_source == 'private_ca' else [] }}
+  phase=__minio_tls_phase | default('keep'), may_replace=__minio_is_whole or __minio_needs is not defined).problems
+  if minio_tls_source == 'private_ca' else [] }}
 
 # Results of the checks of the VIP and of the hosts' addresses.
 __minio_preflight_addresses: >-
@@ -89,6 +90,7 @@ __minio_preflight_options:
   # The drives (host:path) whose replacement preflight should accept.
   replaced_drives: "{{ __minio_preflight_replaced_drives | default([]) }}"
   encryption: "{{ __minio_preflight_variables.encryption }}"
+  reads_previous_keys: "{{ '.oracle1.' in __minio_release and 'ORACLE1-2027-032' not in __minio_open_advisories }}"
   release: "{{ minio_release }}"
   # Only the current patches switch any off.
   optional_apis: "{{ minio_server_optional_apis if 'all' in minio_release_corrections and '.oracle1.' in __minio_release else ['select', 'fanout', 'zip'] }}"

@@ -10,6 +10,15 @@
 - name: install | Prepare the host
   ansible.builtin.import_tasks: prepare.yml
 
+# Nodes with different CAs cannot reach each other, and the old CA must not be trusted any longer.
+- name: install | Stop MinIO for the CA of a new master secret
+  ansible.builtin.include_role:
+    name: oracle1.minio.minio_server
+    tasks_from: stop
+    apply:
+      tags: [always]
+  when: minio_tls_source == 'private_ca' and __minio_is_server and inventory_hostname in __minio_tls_ca.replaced
+
 - name: install | Install the key and the certificate
   ansible.builtin.include_tasks: "{{ minio_tls_source }}.yml"
 

@@ -10,23 +10,29 @@ import json
 import re
 import shlex
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.derive import Secrets
+from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets.encryption_keys import derived
 from tests.modules.intrusion.intruder import Keys, has_access, session
 from tests.support import ROOT
 from tests.support.builds import mc_binary
 from tests.support.collection.checkout import CONFIGURE, Operator
+from tests.support.collection.credentials import MASTER
 from tests.support.collection.modules import execute
+from tests.support.emergencies import lines, section
 from tests.support.ldap import Directory
 from tests.support.nodes import takes_writes
 from tests.support.server import Server, running
 from tests.support.waiting import until
 
 NAMES = ("one", "two")
+NEXT = "another master secret, which nobody else knows"
 # The leaked credential of each case. A session is that of the user.
 ACCOUNTS = {
     "user": "user:app",
@@ -108,48 +114,61 @@ class Company:
         keys = self.keys(ACCOUNTS[self.case.leak])
         return session(self.sites[0], keys) if self.case.leak == "session" else keys
 
-    def respond(self) -> None:
-        """Follow the manual for the leak, and then each error, until the runs are green."""
-        account = ACCOUNTS[self.case.leak]
+    def respond(self, meanwhile: Callable[[], None]) -> None:
+        """Follow the manual for the leak, and then each error, until the runs are green.
+
+        meanwhile: what the intruder does after each run.
+        """
+        self.meanwhile = meanwhile
+        account, command = ACCOUNTS[self.case.leak], CONFIGURE
         if account == "root":
-            self._change_root()
+            self._change_master()
         elif self.case.leak == "administrator":
             users = [one for one in self.manifest["users"] if one["name"] != "admin"]
             self.manifest["users"] = [*users, {"name": "admin", "state": "absent"}]
+            (command,) = lines(section("An administrator leaves"))
         else:
             self.variables["minio_secret_generations"][account] = 2
-        if self.case.leak == "master secret":
-            self.variables["minio_master_secret"] = "another master secret, which nobody else knows"
-        self._configure(0)
+        self._configure(0, command)
 
-    def _change_root(self) -> None:
-        """A restart with the new password stands for the hosts' part of the playbook."""
-        for site, operator, link in zip(self.sites, self.operators, getattr(self, "links", [{}])):
+    def _change_master(self) -> None:
+        """A restart with the new password and key stands for the hosts' part of site.yml."""
+        text = section("Root's password or the master secret has leaked")
+        written = re.findall(r"```yaml\n(.*?)```", text, re.DOTALL)[0]
+        vault = yaml.safe_load(written.replace("NEW", NEXT).replace("OLD", MASTER))
+        links = getattr(self, "links", [{}])
+        for name, site, operator, link in zip(NAMES, self.sites, self.operators, links):
             site.nodes.stop(1)
+            if operator.checkout == ROOT:
+                operator.variables |= vault
+                write_keys(site.directory, name, NEXT, MASTER)
+            else:
+                operator.variables |= {"minio_master_secret": NEXT, "minio_secret_update": True}
             site.secret_key = link["secret_key"] = "the-next-password-of-root"
             site.nodes.environment["MINIO_ROOT_PASSWORD"] = site.secret_key
             site.nodes.start(1, wait=False)
             until("the server", lambda site=site: takes_writes(site.url))
             until("the accounts", lambda site=site: site.signs(site.access_key, site.secret_key))
-            for name in ("minio_server_root_password", "minio_api_secret_key"):
-                operator.variables[name] = site.secret_key
+            for variable in ("minio_server_root_password", "minio_api_secret_key"):
+                operator.variables[variable] = site.secret_key
 
-    def _configure(self, number: int) -> None:
+    def _configure(self, number: int, command: str = CONFIGURE) -> None:
         operator = self.operators[number]
-        for _round in range(5):
-            status, output = operator.run(CONFIGURE)
-            self.log.append(output)
+        for _round in range(6):
+            status, output = operator.run(command)
+            self.log.append(output[output.find("PLAY RECAP") :])
+            self.meanwhile()
             if not status:
                 return
             for line in re.findall(r"minio_secret_generations: (\{.*?\})", output)[:1]:
                 operator.variables["minio_secret_generations"] = json.loads(line)
-            for command in dict.fromkeys(
-                re.findall(r"^ +sudo /usr/local/bin/(mc .*)", output, re.MULTILINE)
-            ):
-                self._mc(command)
+            for advice in re.findall(r"^ +sudo /usr/local/bin/(mc .*)", output, re.MULTILINE):
+                self._mc(advice)
+                if " service restart " in advice:
+                    self.sites[number].nodes.settle()
             if "run configure.yml with its inventory" in output:
                 self._configure(1)
-        raise AssertionError(f"the advice does not end in a green run: {output}")
+        raise AssertionError("\n".join(["the advice does not end in a green run", *self.log]))
 
     def _mc(self, command: str) -> None:
         """A command may find that an earlier one has done its work."""
@@ -169,6 +188,12 @@ class Company:
         self.log.append(f"{command}: {done.stdout}{done.stderr}")
 
 
+def write_keys(folder: Path, cluster: str, *masters: str) -> dict[str, str]:
+    folder.mkdir(exist_ok=True)
+    (folder / "keys").write_text("\n".join(derived(Secrets(one, cluster)) for one in masters))
+    return {"MINIO_KMS_SECRET_KEY_FILE": str(folder / "keys")}
+
+
 @contextlib.contextmanager
 def company(
     folder: Path,
@@ -178,10 +203,10 @@ def company(
     checkout: Path = ROOT,
 ) -> Iterator[Company]:
     with contextlib.ExitStack() as stack:
-        sites = [
-            stack.enter_context(running(folder / name, executable=executable))
-            for name in NAMES[: 1 + case.linked]
-        ]
+        sites = []
+        for name in NAMES[: 1 + case.linked]:
+            keys = write_keys(folder / name, name, MASTER)
+            sites.append(stack.enter_context(running(folder / name, executable=executable, **keys)))
         for site in sites if directory else ():
             execute("ldap", site.connection | directory.settings, False)
             site.restart()

@@ -20,9 +20,9 @@ MASTER = yaml.safe_load((ROOT / "molecule/inventory/group_vars/all/main.yml").re
 CLUSTER, USER = "oracle1", "oracle1-root"
 
 
-def secret(name: str, generation: int = 1) -> str:
+def secret(name: str, generation: int = 1, master: str = MASTER) -> str:
     """Return the derived secret of an account, such as "root" or "user:ocr"."""
-    return derive.secret(MASTER, CLUSTER, name, generation)
+    return derive.secret(master, CLUSTER, name, generation)
 
 
 def forget_retired(mc: Callable[..., str]) -> None:
@@ -36,9 +36,9 @@ def forget_retired(mc: Callable[..., str]) -> None:
         mc("admin", "policy", "rm", "oracle1", name)
 
 
-def ca_certificate(generation: int = 1) -> str:
+def ca_certificate(generation: int = 1, master: str = MASTER) -> str:
     """The certificate of the private CA."""
-    return private_ca.derived(MASTER, CLUSTER, generation).certificate
+    return private_ca.derived(master, CLUSTER, generation).certificate
 
 
 def ca_file() -> str:

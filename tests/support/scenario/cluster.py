@@ -8,12 +8,13 @@ from __future__ import annotations
 import contextlib
 import subprocess
 from collections.abc import Iterator
+from pathlib import Path
 
 import minio
 import urllib3
 from botocore.exceptions import ClientError
 
-from tests.support.collection.credentials import USER, ca_file, secret
+from tests.support.collection.credentials import MASTER, USER, ca_certificate, ca_file, secret
 from tests.support.endpoint import Endpoint
 from tests.support.scenario.hosts import BALANCER, LAB, NODES, PATIENCE, node_url, ssh
 
@@ -25,6 +26,16 @@ class Cluster:
         self.address = LAB[BALANCER]["ansible_host"]
         self.endpoint = f"https://{self.address}:9000"
         self.access_key, self.secret_key, self.ca = USER, secret("root"), ca_file()
+        self.vault = {"minio_master_secret": MASTER}
+
+    def inventory(self) -> dict:
+        """Return the variables that earlier tests have changed for good, and trust the hosts' CA."""
+        trusted = ssh(NODES[0], "cat", "/etc/minio/certs/CAs/ca.crt").stdout
+        master = self.vault["minio_master_secret"]
+        (generation,) = (one for one in (1, 2, 3) if ca_certificate(one, master) == trusted)
+        self.ca = str(Path(ca_file()).with_name("current.crt"))
+        Path(self.ca).write_text(trusted)
+        return {**self.vault, "minio_tls_ca_generation": generation}
 
     def boto3(self, endpoint: str = "", account: tuple[str, str] = ("", ""), **config):
         # Disable retries, so that the client cannot hide failures of the load balancer or the cluster.

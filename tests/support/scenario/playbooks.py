@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -117,6 +118,15 @@ def succeeds(playbook: str, *arguments: str, **options: object) -> Run:
     run = play(playbook, *arguments, **options)
     assert run.status == 0, run.text[-3000:]
     return run
+
+
+def reviewed(playbook: str, *arguments: str) -> Run:
+    """Run a playbook, and again to accept the unlisted access that a review names. Return both outputs."""
+    first = play(playbook, *arguments)
+    codes = re.findall(r"minio_configure_review=accept-\w+", first.text)
+    assert codes, first.text[-3000:]
+    second = succeeds(playbook, *arguments, "-e", codes[0])
+    return Run(0, first.text + second.text, first.tasks + second.tasks)
 
 
 def drift(folder: Path) -> tuple[int, dict, str]:

@@ -54,7 +54,7 @@ def plan(
 def recipient(folder: Path) -> private_ca.KeyPair:
     """Return the key pair that encrypts backups, as if the inventory were in the given folder."""
     former = Files(*inventory(folder, {})).recipient()
-    return private_ca.recipient(MASTER, "oracle1", 1, former)
+    return private_ca.recipient(derive.Secrets(MASTER, "oracle1"), former)
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_password_is_derived_from_the_master_secret_if_no_old_password_file_exis
         assert secret(name) == derive.secret(MASTER, "oracle1", name)
     assert secret("user:ocr", tmp_path) == derive.secret(MASTER, "oracle1", "user:ocr")
     own = recipient(tmp_path)
-    assert own.certificate == private_ca.recipient(MASTER, "oracle1", 1).certificate
+    assert own.certificate == private_ca.recipient(derive.Secrets(MASTER, "oracle1")).certificate
 
 
 def test_ca_created_by_release_0_1_0_keeps_signing_certificates() -> None:
@@ -191,7 +191,7 @@ def test_backup_key_is_read_from_another_place_with_its_passphrase(tmp_path: Pat
         "minio_backup_recipient_passphrase": "a passphrase",
     }
     former = Files(*inventory(tmp_path, overrides)).recipient()
-    key = private_ca.recipient(MASTER, "oracle1", 1, former).key
+    key = private_ca.recipient(derive.Secrets(MASTER, "oracle1"), former).key
     assert (
         restore.opened(str(RELEASED / "cluster.tar.cms"), key, None).about["cluster"] == "oracle1"
     )

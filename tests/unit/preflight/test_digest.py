@@ -47,6 +47,7 @@ def test_what_hosts_store_changes_the_digest(change):
         {"minio_secret_generations": {"user:ocr": 2, "service_account:device": 3}},
         {"minio_configure_manifest": {"users": [{"name": "ocr", "secret_key": "another"}]}},
         {"minio_accounts": [{"access_key": "a", "successor": "b"}], "minio_accounts_retire": True},
+        {"minio_configure_review": "accept-0123456789"},
         {"groups": {**GROUPS, "applications": ["d"]}},
     ],
     ids=str,

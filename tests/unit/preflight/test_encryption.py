@@ -55,7 +55,7 @@ def settings(**values: str) -> dict[str, object]:
         (BUILT_IN, {**ON, "minio_server_encryption": "buckets"}, ""),
         (BUILT_IN, {}, "set minio_server_encryption: buckets"),
         # A new master secret changes the derived encryption key. The error must say in which file the old key is.
-        (BUILT_IN, NEW_MASTER, f"minio_server_encryption_key. The old key is in {FILE} on minio1"),
+        (BUILT_IN, NEW_MASTER, f"previous_encryption_keys. The old key is in {FILE} on minio1"),
         (BUILT_IN, {**NEW_MASTER, "minio_server_encryption_key": key()}, ""),
         # The same encryption key can move between minio_server_settings and minio_server_encryption_key without an error.
         (BUILT_IN, settings(MINIO_KMS_SECRET_KEY=key()), ""),
@@ -85,6 +85,77 @@ def test_inventory_change_that_would_lose_the_encryption_key_is_rejected(old, va
     assert len(problems) == bool(problem), problems
     assert problem in "".join(problems)
     assert key() not in "".join(problems)
+
+
+NEXT, THIRD, OWN = "the next master secret", "the third master secret", "own:" + "A" * 43 + "="
+REPLACED = node(
+    {"MINIO_KMS_SECRET_KEY_FILE": FILE}, **{"encryption.key": f"{key(NEXT)}\n{key()}\n"}
+)
+
+
+def vault(master: str, *previous: str, **more: object) -> dict[str, object]:
+    return {
+        **ON,
+        "minio_cluster_name": "oracle1",
+        "minio_master_secret": master,
+        "minio_previous_master_secrets": list(previous),
+        "minio_server_encryption_key": key(master),
+        **more,
+    }
+
+
+def own(current: str, *previous: str) -> dict[str, object]:
+    keys = {"encryption_key": current, "previous_encryption_keys": list(previous)}
+    return vault(NEXT, MASTER, **{f"minio_server_{name}": one for name, one in keys.items()})
+
+
+@pytest.mark.parametrize(
+    ("old", "variables", "options", "says"),
+    [
+        ([BUILT_IN] * 3, vault(NEXT, MASTER), {}, ""),
+        ([BUILT_IN, REPLACED, PLAIN], vault(NEXT, MASTER), {}, ""),
+        ([REPLACED] * 3, vault(THIRD, NEXT, MASTER), {}, ""),
+        ([BUILT_IN] * 3, vault(NEXT, THIRD), {}, "differs from the key"),
+        ([REPLACED] * 3, vault(THIRD, NEXT), {}, "lacks a previous encryption key"),
+        ([REPLACED] * 3, vault(NEXT), {}, "lacks a previous encryption key"),
+        ([REPLACED] * 3, vault(NEXT), {"key_moved": True, "reads_previous_keys": False}, ""),
+        ([REPLACED] * 3, vault(MASTER), {"key_moved": True}, "differs from the key"),
+        ([BUILT_IN, BUILT_IN, REPLACED], vault(MASTER, NEXT), {}, "exchanged"),
+        ([REPLACED] * 3, vault(NEXT, MASTER), {"reads_previous_keys": False}, "default build"),
+        ([REPLACED] * 3, settings(MINIO_KMS_KES_ENDPOINT="https://kes"), {"key_moved": True}, "KES cannot hold"),
+        ([SETTING] * 3, own(OWN), {"reads_previous_keys": False}, ""),
+        ([SETTING] * 3, own(OWN.replace("A", "B", 9), OWN), {}, ""),
+        ([SETTING] * 3, own(key(NEXT), OWN), {}, "have the names minio, own"),
+    ],
+)  # fmt: skip
+def test_key_is_replaced_only_if_the_old_one_stays(old, variables, options, says):
+    def change(cluster):
+        for name, found in zip(NODES, old):
+            cluster.facts[name]["encryption"] = found
+        cluster.options |= {"encryption": encryption.wanted(variables), **options}
+
+    problems = check_hosts(change)["problems"]
+    assert len(problems) == bool(says) and says in "".join(problems), problems
+
+
+def test_pinned_key_of_a_previous_master_secret_is_named():
+    def change(cluster):
+        for name in NODES:
+            cluster.facts[name]["encryption"] = BUILT_IN
+        cluster.options["encryption"] = encryption.wanted(own(key()))
+
+    result = check_hosts(change)
+    assert not result["problems"] and "still opens the drives" in "".join(result["warnings"])
+
+
+@pytest.mark.parametrize(
+    ("previous", "says"),
+    [(NEXT, "not a list"), ([NEXT, None], "empty"), ([12345], "quotes"), ([MASTER], "a new value")],
+)
+def test_slip_in_the_previous_master_secrets_is_named_without_them(previous, says):
+    with pytest.raises(ValueError, match=says) as error:
+        derive.Secrets(MASTER, "oracle1", previous=previous)
+    assert NEXT not in str(error.value) and MASTER not in str(error.value)
 
 
 def test_switch_to_another_kms_is_accepted_if_the_user_confirms_the_key_was_moved():

@@ -171,3 +171,19 @@ def test_installed_ca_certificates_are_taken_from_each_hosts_most_recent_facts()
         "minio1": {"ca": ca(2)},
         "minio2": {"ca": ca(1)},
     }
+
+
+def test_ca_of_a_previous_master_secret_is_replaced_by_a_whole_run_only() -> None:
+    new = private_ca.derived("the next master secret", CLUSTER, 2).certificate
+    hosts = {"old": host((1, 2), 2), "new": {"ca": new, "certificate": ""}}
+    given = "the next master secret", CLUSTER, 2, hosts
+    result = private_ca.plan(*given, previous=[MASTER], may_replace=True)
+    assert (result["bundle"], result["replaced"], result["problems"]) == (new, ["old"], [])
+    assert "run site.yml" in private_ca.plan(*given, previous=[MASTER])["problems"][0]
+    assert "trust another CA" in private_ca.plan(*given, may_replace=True)["problems"][0]
+
+
+def test_backups_of_earlier_key_versions_and_master_secrets_keep_their_key() -> None:
+    first = private_ca.recipient(derive.Secrets(MASTER, CLUSTER))
+    later = private_ca.recipient(derive.Secrets("next", CLUSTER, {"backup": 2}, previous=[MASTER]))
+    assert first.key in later.key and first.certificate != later.certificate

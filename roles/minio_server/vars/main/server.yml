@@ -66,7 +66,8 @@ __minio_server_trusted: >-
   or ([__minio_ca | hash('sha1')] if ansible_check_mode and __minio_ca else [])) if __minio_tls else [] }}
 
 # File with the key for encryption at rest. It is used unless minio_server_settings configures another key or a KMS.
-__minio_server_key_file: /etc/minio/encryption.key
+__minio_server_key_file: "{{ __minio_server_key_dir }}/{{ lookup('oracle1.minio.encryption_keys').file }}"
+__minio_server_key_dir: /etc/minio
 __minio_server_has_key: >-
   {{ minio_server_encryption != 'none'
   and minio_server_settings.keys() | select('match', 'MINIO_KMS_(SECRET_KEY|SECRET_KEY_FILE|KES_ENDPOINT|SERVER)$') | length == 0 }}
@@ -192,14 +193,14 @@ __minio_server_config_files:
     group: "{{ minio_server_group }}"
     mode: "0400"
 __minio_server_key_files:
-  - {path: "{{ __minio_server_key_file | dirname }}", state: directory}
+  - {path: "{{ __minio_server_key_dir }}", state: directory}
   - path: "{{ __minio_server_key_file }}"
-    secret: "{{ minio_server_encryption_key ~ '\n' }}"
+    secret: "{{ lookup('oracle1.minio.encryption_keys').text }}"
     owner: "{{ minio_server_user }}"
     group: "{{ minio_server_group }}"
     mode: "0400"
-    # Never overwrite the key, or the encrypted objects become unreadable.
-    validate: test ! -e {{ __minio_server_key_file }}
+    # Never overwrite the only copy of a key, or the encrypted objects become unreadable.
+    validate: sh -c 'test ! -e $0 || grep -qxFf $0 {{ __minio_server_key_dir }}/encryption-*.keys' {{ __minio_server_key_file }}
 # The Prometheus servers for the console's graphs. The default build reads this file for each graph, so a change needs no restart.
 __minio_server_graph_file: /etc/minio/console-prometheus.json
 __minio_server_graph_files:
