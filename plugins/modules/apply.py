@@ -279,6 +279,11 @@ results:
       description: V(true) if the secret key of a user or service account is replaced.
       type: bool
       version_added: 2.0.0
+    locked:
+      description: V(true) if the new secret key is a random one, because the review after a new
+        master secret is still open.
+      type: bool
+      version_added: 3.0.0
     removed_access_keys:
       description: The access keys that are removed with a user's old secret key.
       type: list

@@ -51,9 +51,9 @@ def intrusion(request, tmp_path: Path, second):
                 firm.manifest["users"] = [
                     one for one in firm.manifest["users"] if one["name"] != "former"
                 ]
+            assert intruder.reach()
             intruder.play(seed, moves)
             print(intruder.done)
-            assert intruder.reach()
             if case == Case("root") and moves == Intruder.MOVES:
                 assert set(moves) - set(intruder.done) == {"ldap_attachment"}
 

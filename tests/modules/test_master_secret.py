@@ -49,7 +49,10 @@ def test_accounts_get_their_keys_after_the_encryption_key_and_the_review(tmp_pat
         output = operator.type(CONFIGURE, fails=True)
         assert not any(working(MASTER) + working(NEXT)) and not server.signs("adopted", OWN)
         accept = re.findall(r" -e minio_configure_review=\S+", output)[0]
-        operator.type(CONFIGURE + accept)
+        assert "user app to a random one" in output
+        output = operator.type(f"{CONFIGURE}{accept}0", fails=True)
+        assert "not the code of the present list" in output and server.access_key not in output
+        assert "which credentials.yml writes" in " ".join(operator.type(CONFIGURE + accept).split())
         assert all(working(NEXT)) and server.signs("fixed", OWN) and server.signs("helpdesk", OWN)
 
         # Afterwards a person may choose her password again.

@@ -62,6 +62,7 @@ def test_offboarded_user_is_refused(operator: Operator, server: Server) -> None:
     operator.list_users(*manifest["users"])
     operator.type(configure)
     assert error in operator.type(prove) and not server.signs(made, OLD)
+    assert "The manifest removes user:billing" in operator.type(save, fails=True)
 
 
 @pytest.mark.parametrize("playbook", ["configure", "rotate_credentials"])
@@ -117,6 +118,7 @@ def test_review_after_a_leaver_stays_open_until_it_is_accepted(tmp_path: Path) -
         client(server).admin("PUT", "add-service-account", body=body, encrypted=True)
         output = operator.type(configure + accept, fails=True)
         assert "erase\\u001b[2K" in output and "\x1b[2K" not in output
+        assert output.index("- service_account") < output.index("- user helpdesk")
         server.text("admin", "accesskey", "rm", "s3", body["accessKey"])
         operator.type(configure + accept)
         assert "Changed nothing" in operator.type(configure) and server.signs("helpdesk", OLD)

@@ -158,7 +158,7 @@ def reconcile(
         _postpone(outcomes, waiting)
     if review:
         review.finish(client, outcomes, check_mode)
-        outcomes += review.root.outcomes
+        outcomes += review.root.reported()
     return outcomes, source
 
 
@@ -432,6 +432,11 @@ def run() -> None:
         result["leftovers"] = review.result()
     if message := ". ".join(filter(None, errors)):
         module.fail_json(msg=message, **result)
+    if review and not module.check_mode and review.root.has_new_master:
+        module.warn(
+            "The master secret is changed. Give your applications their new secret keys and the "
+            "new CA certificate, which credentials.yml writes."
+        )
     module.exit_json(**result)
 
 

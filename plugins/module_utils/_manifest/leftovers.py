@@ -52,7 +52,7 @@ def other_secrets(source: Source, outcomes: Sequence[Outcome]) -> Iterator[Findi
 def other_owners(outcomes: Sequence[Outcome]) -> Iterator[Finding]:
     """Find the access keys that have a listed name, but another user than the manifest's."""
     for outcome in (one for one in outcomes if one.wanted.resource is SERVICE_ACCOUNT):
-        name, listed = outcome.wanted.name, outcome.wanted.values.get("user")
+        name, listed = outcome.wanted.name, outcome.wanted.values.get("user", "")
         owner = outcome.observed.values["user"] if outcome.error and outcome.observed else listed
         if listed and comparable(owner) != comparable(listed):
             command = ("admin", "user", "svcacct", "rm", "--", ALIAS, name)

@@ -71,8 +71,8 @@ class Review:
     _recorded: set[str] = field(default_factory=set, init=False)
     _open: set[str] = field(default_factory=set, init=False)
     _link: list[Finding] = field(default_factory=list, init=False)
-    # Whether accounts get random secret keys in place of their new ones.
-    _locked: bool = field(default=False, init=False)
+    # The accounts that get random secret keys in place of their new ones.
+    _locked: list[Outcome] = field(default_factory=list, init=False)
 
     def read(self, source: Snapshot, master: str) -> None:
         """Find the open review, and notice a new root password or master secret."""
@@ -141,7 +141,9 @@ class Review:
     def finish(self, client: Client, outcomes: Sequence[Outcome], check: bool) -> None:
         """After the writes: fill `findings`, and close the review if there are none."""
         if not check:
-            self.root.record(client, outcomes, self._locked)
+            self.root.record(client, outcomes, bool(self._locked))
+        for outcome in self._locked:
+            outcome.notes = {**outcome.notes, "locked": True}
         if not self._open:
             return
         self.findings = self._look(client, outcomes, planned=check)
@@ -157,6 +159,8 @@ class Review:
         source.take_identities()
         going = _going(source, [*outcomes, *self.root.outcomes]) if planned else set()
         findings = [*self._find(source, outcomes, going), *self._link]
+        # The commands must work in this order: a user's removal takes its keys and memberships.
+        findings.sort(key=lambda one: one.kind == USER.kind)
         return [] if self.answer == _code(findings) else findings
 
     def _find(
@@ -218,23 +222,25 @@ class Review:
             for one in self.findings
         ]
         heading = (
-            "An account whose secret key has ended could grant access, and the manifest does not "
+            "After a leak or a departure, any access may be an intruder's. The manifest does not "
             "list this:"
         )
+        if self.answer not in ("", START):
+            heading = f"{self.answer} is not the code of the present list. {heading}"
         locked = (
             "The old master secret could read the secret key of every account, so remove unlisted "
-            "accounts, or add them to the manifest. The manifest's accounts get their new secret "
-            "keys when nothing is left that could read them. Their old keys no longer work."
+            "accounts, or add them to the manifest. Until the review has passed, neither the old "
+            "keys of the manifest's accounts work nor those that credentials.yml shows."
         )
         advice = (
             "Run each command on a node, or add the object to the manifest, and run again. To "
             f"keep exactly these, add -e minio_configure_review={_code(self.findings)}"
         )
         if not lines:
-            return (
-                "The old secret keys no longer work: run again to set the new ones" * self._locked
+            return "The old secret keys no longer work: run again to set the new ones" * bool(
+                self._locked
             )
-        return "\n".join([heading, *lines, *[locked] * self._locked, advice])
+        return "\n".join([heading, *lines, *[locked] * bool(self._locked), advice])
 
 
 def _code(findings: Sequence[Finding]) -> str:

@@ -64,6 +64,14 @@ class Root:
         observed = Observed({}, {DIFFERS: True})
         self.outcomes = [Outcome(wanted, Plan(before, after, True), observed=observed)]
 
+    def reported(self) -> list[Outcome]:
+        """A repeated run has news only if it removes further keys."""
+        return [
+            one
+            for one in self.outcomes
+            if self._record or one.error or one.notes.get("removed_access_keys")
+        ]
+
     def record(self, client: Client, outcomes: Sequence[Outcome], locked: bool) -> None:
         """After the writes. locked: whether accounts still wait for their secret keys."""
         if any(one.error for one in self.outcomes):
@@ -75,8 +83,8 @@ class Root:
             records.write(client, self._master_record, ["done"])
 
 
-def lock(outcomes: Sequence[Outcome]) -> bool:
-    """Plan a random secret key in place of each new one. Return whether there is any.
+def lock(outcomes: Sequence[Outcome]) -> list[Outcome]:
+    """Plan a random secret key in place of each new one. Return these accounts.
 
     The old keys end at once, and an intruder who is still an administrator learns no new one.
     """
@@ -89,4 +97,4 @@ def lock(outcomes: Sequence[Outcome]) -> bool:
     ]
     for outcome in due:
         outcome.wanted = replace(outcome.wanted, secret=secrets.token_hex(20))
-    return bool(due)
+    return due

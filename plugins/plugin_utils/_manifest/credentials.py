@@ -25,7 +25,8 @@ def selected(
     logins: the credentials that are not in the manifest, such as root and ca.
     connection: `endpoint` and `ca`, which an account of the manifest is shown with.
     """
-    choice = f"Choose one of these with -e minio_credentials=...: {', '.join([*logins, *accounts])}"
+    names = [*logins, *filter(accounts.get, accounts)]
+    choice = f"Choose one of these with -e minio_credentials=...: {', '.join(names)}"
     found: dict[str, Any] = {}
     problems = [] if derived else [f"minio_credentials names no account. {choice}"]
     for name, secret in derived.items():
@@ -33,6 +34,8 @@ def selected(
             found[name] = {**connection, **account, "secret_key": account["secret_key"] or secret}
         elif logins.get(name):
             found[name] = logins[name]
+        elif name in accounts:
+            problems.append(f"The manifest removes {name}, so it has no credentials.")
         elif name == "ca":
             problems.append(
                 "Clients need no CA certificate: minio_tls_source is not private_ca, and "

@@ -93,6 +93,7 @@ def problems(parts: Mapping[str, Any], warnings: bool = False) -> list[str]:
 def accounts(parts: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     """Map each account in the manifest to its access key, and its explicit secret key or "".
 
+    A removed account has neither.
     Accounts are named as in the lookup oracle1.minio.secret. See read() for the input format.
     """
     whole = merged(read(parts))
@@ -106,5 +107,7 @@ def accounts(parts: Mapping[str, Any]) -> dict[str, dict[str, str]]:
             "access_key": stored_name(unescaped(name).partition(":")[2]),
             "secret_key": str(entry.get("secret_key") or ""),
         }
+        if entry.get("state") != "absent"
+        else {}
         for name, entry in found.items()
     }

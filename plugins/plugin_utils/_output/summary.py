@@ -127,6 +127,7 @@ def _rotations(module: str, result: Mapping[str, Any]) -> list[str]:
     texts = []
     for one in (one for one in entries if one.get("rotated")):
         text = f"{one['kind'].replace('_', ' ')} {one['name']}"
+        text += " to a random one, until the review has passed" * bool(one.get("locked"))
         if keys := one.get("removed_access_keys"):
             text += f"; this removes its access keys {', '.join(keys)}"
         if tokens := one.get("revoked_tokens"):
