@@ -43,7 +43,7 @@ configure minio_configure:
   - [minio_configure_review, start, apply.review, '"answer": "start"']
   - [minio_configure_prune, [users], apply.prune, [users]]
   - [minio_configure_manifest, {buckets: [{name: photos, replication: [{id: far}]}]}, standby.action, claim]
-  - [minio_previous_master_secrets, [an-earlier-master-secret], apply.derived, '"has_previous": true', user]
+  - [minio_previous_master_secrets, [an-earlier-master-secret], apply.review, 'not "encryption": ""']
   - [minio_secret_update, true, apply.manifest, '[{"name": "ocr", "secret_key"', user]
   - [minio_secret_generations, {"user:ocr": 2}, apply.manifest, '"secret_key": "kYCGcX8ld520Qe9oLrX7XGryior6BNaXWugy9roP"', user]
   - [minio_tls_ca_file, &ca tests/unit/former/released/.pki/ca.crt, apply.ca_content, BEGIN CERTIFICATE, own_tls]

@@ -86,7 +86,7 @@ small: {results: {host_facts: {facts: {cores: 1}}}}
 skewed: {hosts: {minio2: {results: {host_facts: {facts: {time: {start: 1010.5, end: 1010.6}}}}}}}
 stray_master: {vars: {minio_master_secret: "kV4v0m7sQp2XzR9cWb1LtY6nHd3FgJ8aUe5i\n"}}
 blank: {results: {host_facts: {facts: {cluster: "", release: null}}}}
-other_kms: {results: {host_facts: {facts: {encryption: {service: KES}}}}}
+other_kms: {results: {host_facts: {facts: {encryption: {service: KES, digest: "", previous: []}}}}}
 newer: {vars: {minio_release: RELEASE.2025-09-07T16-13-09Z}, results: {server_info: {running_release: RELEASE.2026-02-12T20-18-48Z}}}
 unknown: {results: {server_info: {running_release: RELEASE.2020-01-01T00-00-00Z}}}
 node_stopped: {hosts: {minio2: {results: {server_info: {running: false, active_state: inactive}}}}}

@@ -9,10 +9,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 from urllib.parse import quote, unquote
 
+from .._api import builds
 from .._api.client import Client
 from .._api.errors import Problem
 from .._engine.source import Source
-from .._operations import builds
 from .._resources.account import log_in
 from .._resources.iam import root_name
 from .._resources.service_account import SERVICE_ACCOUNT, SITE_REPLICATOR

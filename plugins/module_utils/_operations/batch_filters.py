@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .._api import builds
 from .._api.client import Client
 from .._api.errors import NotPossible
-from . import builds
 
 # Other builds look for these in the stored metadata, which need not have them.
 DERIVED_HEADERS = ("x-amz-server-side-encryption", "x-amz-storage-class")

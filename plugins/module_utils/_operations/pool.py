@@ -9,11 +9,11 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
+from .._api import builds
 from .._api.client import NEVER, Client
 from .._api.errors import NotKept, NotPossible, Problem, Rejected
 from .._engine.action import Step, until
 from .._engine.progress import Lines, Pace
-from . import builds
 
 NO_REBALANCE = {"state": "none", "id": "", "objects": 0, "versions": 0, "bytes": 0}
 OF_ONE_POOL = ("decommission", "cancel_decommission", "recommission")

@@ -20,6 +20,7 @@ from dataclasses import dataclass
 from typing import Any, Callable
 from xml.etree import ElementTree
 
+from .._api import builds
 from .._api.client import Client
 from .._api.crypto import decrypt
 from .._api.errors import NotPossible, Problem
@@ -29,7 +30,7 @@ from .._manifest.snapshot import unpack
 from .._resources.bucket import cors, lifecycle, rebuilt
 from .._resources.bucket.facets import FACETS
 from .._resources.bucket.rules import elements
-from . import builds, iam_import
+from . import iam_import
 
 SPEC: dict[str, dict[str, Any]] = {
     "archive": {"type": "path", "required": True},

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from .._api.client import Client
+from .client import Client
 
 # The checksums in the names of released builds, up to a version of the collection.
 UP_TO_1_4_0 = ("d74f2a11", "bacb0965", "70d6e46b", "67161c85")
