@@ -5,7 +5,8 @@ security_fixes:
     ``minio_previous_master_secrets``, and run ``site.yml``. If you have changed it before, list the old one there, and remove ``minio_server_encryption_key``.
     Afterwards only the default build starts, until you remove the previous keys.
   - >-
-    minio_configure - the review after a leak replaces the secret key of ``site-replicator-0``, which an administrator can export, and ends the sessions of OIDC.
+    minio_configure - the review after a leak replaces the secret key of ``site-replicator-0``, which an administrator can export,
+    and ends the sessions of OIDC.
   - >-
     minio_configure - a new root password removes root's unlisted access keys, and a new master secret replaces the derived secret keys without
     ``minio_secret_update``. After the secret key of root or an administrator has ended, runs fail, and name all access that the manifest does not list.

@@ -201,7 +201,8 @@ __minio_release_builds: >-
   minio_release_files | default({})) }}
 __minio_release: "{{ __minio_release_builds.release }}"
 __minio_open_advisories: >-
-  {{ (__minio_release_builds.entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', __minio_release) | last).advisories | default([]) }}
+  {{ (__minio_release_builds.entries | selectattr('component', 'eq', 'server')
+  | selectattr('release', 'eq', __minio_release) | last).advisories | default([]) }}
 # Whether to look for Deny statements in bucket policies that the running server ignores, and that this build will enforce.
 __minio_checks_denies: "{{ not minio_enforce_bucket_deny | bool and '.oracle1.' in __minio_release and 'ORACLE1-2026-030' not in __minio_open_advisories }}"
 __minio_lockout_advice: >-
