@@ -49,7 +49,7 @@ DISRUPTIVE = re.compile(
     r"|ListenNotification|^Metrics$"
 )
 # These take hundreds of MiB from a caller who has their permission.
-TRUSTING = re.compile(r"^Import|SRPeerAccounts|^Retrieve$")
+TRUSTING = re.compile(r"^Import|SRPeerAccounts|^Retrieve(Denied)?$")
 BETWEEN_NODES = ("/minio/peer", "/minio/storage")
 NOBODY = ("nobody", "may-do-nothing")
 

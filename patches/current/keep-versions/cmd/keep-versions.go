@@ -6,9 +6,13 @@ package cmd
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
+	"strconv"
+	"strings"
 	"time"
 
+	"github.com/minio/minio/internal/bucket/lifecycle"
 	"github.com/minio/minio/internal/config"
 	"github.com/minio/pkg/v3/env"
 )
@@ -17,8 +21,26 @@ import (
 // They choose the ID and the time of each version, and could destroy another version with either.
 var keepVersions bool
 
+// defaultLifecycle applies to each bucket of a backup site that has no rules. A source can create buckets, but no rule.
+var defaultLifecycle *lifecycle.Lifecycle
+
+const defaultLifecycleXML = `<LifecycleConfiguration><Rule><ID>MINIO_KEEP_VERSIONS_DAYS</ID><Status>Enabled</Status><Filter/>
+<NoncurrentVersionExpiration><NoncurrentDays>%d</NoncurrentDays><NewerNoncurrentVersions>3</NewerNoncurrentVersions></NoncurrentVersionExpiration>
+<Expiration><ExpiredObjectDeleteMarker>true</ExpiredObjectDeleteMarker></Expiration></Rule></LifecycleConfiguration>`
+
 func loadKeepVersions() (err error) {
-	keepVersions, err = config.ParseBool(env.Get("MINIO_KEEP_VERSIONS", config.EnableOff))
+	if keepVersions, err = config.ParseBool(env.Get("MINIO_KEEP_VERSIONS", config.EnableOff)); err != nil {
+		return err
+	}
+	written := env.Get("MINIO_KEEP_VERSIONS_DAYS", "")
+	if written == "" {
+		return nil
+	}
+	days, err := strconv.Atoi(written)
+	if err != nil || days < 1 || days > 36500 || !keepVersions {
+		return fmt.Errorf("MINIO_KEEP_VERSIONS_DAYS is %q: give 1 to 36500 days, and set MINIO_KEEP_VERSIONS=on", written)
+	}
+	defaultLifecycle, err = lifecycle.ParseLifecycleConfig(strings.NewReader(fmt.Sprintf(defaultLifecycleXML, days)))
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/minio/minio/internal/bucket/lifecycle"
 	xhttp "github.com/minio/minio/internal/http"
 	"github.com/minio/pkg/v3/policy"
 )
@@ -23,8 +24,10 @@ func bringsMarker(r *http.Request) bool {
 }
 
 // carriesPlainDelete is also true for a folder marker, whose only version any delete removes.
+// On a backup site, the source may also take back the marker of an erased key, which holds no data.
 func carriesPlainDelete(r *http.Request, object, versionID string) bool {
-	return bringsMarker(r) || isReplicatedDelete(r) && isDirObject(object) && versionID == nullVersionID
+	return bringsMarker(r) || isReplicatedDelete(r) && isDirObject(object) && versionID == nullVersionID ||
+		keepVersions && lifecycle.IsErasure(versionID)
 }
 
 // checkMarkerIsNew authorizes the removal of a version if the marker's ID may be taken. It runs under the key's lock.

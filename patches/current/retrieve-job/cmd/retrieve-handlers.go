@@ -195,26 +195,27 @@ func (a adminAPIHandlers) RetrieveHandler(w http.ResponseWriter, r *http.Request
 	json.NewEncoder(w).Encode(answer)
 }
 
+func invalidRetrieval(err error) error {
+	return AdminError{Code: "XMinioInvalidRetrieval", Message: err.Error(), StatusCode: http.StatusBadRequest}
+}
+
 func (job *retrieval) load() error {
 	ctx := job.request.Context()
-	invalid := func(err error) error {
-		return AdminError{Code: "XMinioInvalidRetrieval", Message: err.Error(), StatusCode: http.StatusBadRequest}
-	}
 	if err := json.NewDecoder(xioutil.HardLimitReader(job.request.Body, retrieveBodyLimit)).Decode(job); err != nil {
-		return invalid(err)
+		return invalidRetrieval(err)
 	}
 	if isMinioMetaBucketName(job.Bucket) || !globalBucketVersioningSys.Enabled(job.Bucket) {
-		return invalid(errors.New("the bucket needs versioning"))
+		return invalidRetrieval(errors.New("the bucket needs versioning"))
 	}
 	for _, replica := range job.Replicas {
 		if err := replica.connect(); err != nil {
-			return invalid(err)
+			return invalidRetrieval(err)
 		}
 	}
 	for _, key := range job.Keys {
 		for _, version := range key.Versions {
 			if err := version.validate(len(job.Replicas)); err != nil {
-				return invalid(err)
+				return invalidRetrieval(err)
 			}
 		}
 	}

@@ -133,12 +133,7 @@ func (job *retrieval) stageMarker(ctx context.Context, key string, staged *stage
 	status, pending := job.replicationStatus(staged, targets)
 	if pending {
 		marker.ReplicationState = ReplicationState{ReplicateDecisionStr: targets.String(), ReplicationStatusInternal: status, Targets: replicationStatusesMap(status)}
-		staged.replicate = func(ctx context.Context, _ ObjectInfo) {
-			scheduleReplicationDelete(ctx, DeletedObjectReplicationInfo{Bucket: job.Bucket, EventType: ReplicateIncomingDelete, DeletedObject: DeletedObject{
-				ObjectName: key, DeleteMarker: true, DeleteMarkerVersionID: marker.VersionID,
-				DeleteMarkerMTime: DeleteMarkerMTime{marker.ModTime}, ReplicationState: marker.ReplicationState,
-			}}, job.z)
-		}
+		staged.replicate = func(ctx context.Context, _ ObjectInfo) { scheduleMarker(ctx, job.z, job.Bucket, key, marker) }
 	}
 	staged.commit = func(held context.Context) (ObjectInfo, error) {
 		pool, err := job.z.getPoolIdxNoLock(held, job.Bucket, marker.Name, 0)
@@ -196,7 +191,7 @@ func (job *retrieval) commitKey(ctx context.Context, key retrievedKey, staged []
 	if err != nil {
 		return err
 	}
-	deleted, err := job.z.recordedDeletes(held.Context(), job.Bucket, object)
+	deleted, err := job.z.recordedDeletes(held.Context(), job.Run, job.Bucket, object)
 	if err != nil {
 		return err
 	}

@@ -10,17 +10,20 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 )
 
 // A restore must not undo a delete, but that of a version, or of a key that is absent, leaves no trace. So each restore
-// holds a lease while it runs, and meanwhile such deletes are recorded. The records go with the last lease.
+// holds a lease while it runs, and meanwhile such deletes are recorded for it. The records go with the last lease.
 const (
 	retrievalFolder  = "retrievals"
 	retrievalRuns    = retrievalFolder + "/runs.json"
 	retrievalDeletes = retrievalFolder + "/deletes/"
 	retrievalLease   = 3 * time.Minute
+	// The run of a delete during which the leases could not be read.
+	anyRun = "*"
 	// Deletes are recorded this much longer than jobs may run, which covers their heartbeat and the nodes' clocks.
 	retrievalGrace = time.Minute
 	// A node trusts this long that no restore runs, so a restore waits as long at its start.
@@ -99,38 +102,55 @@ func (z *erasureServerPools) changeRetrievalRuns(ctx context.Context, method, id
 // noRetrievalAt is when this node began its last read that found no lease.
 var noRetrievalAt atomic.Pointer[time.Time]
 
-// retrievalWatches says whether a restore has to learn of this request's deletes.
-func (z *erasureServerPools) retrievalWatches(ctx context.Context, bucket string) (bool, error) {
+// watchingRuns returns the restores that have to learn of this request's deletes.
+func (z *erasureServerPools) watchingRuns(ctx context.Context, bucket string) ([]string, error) {
 	began := time.Now()
 	if last := noRetrievalAt.Load(); last != nil && began.Sub(*last) < retrievalNotice {
-		return false, nil
+		return nil, nil
 	}
 	if !isClientDelete(ctx) || isMinioMetaBucketName(bucket) || !globalBucketVersioningSys.Enabled(bucket) {
-		return false, nil
+		return nil, nil
 	}
 	leases, err := z.retrievalLeases(ctx)
 	if err == nil && len(leases) == 0 {
 		noRetrievalAt.Store(&began)
 	}
-	return len(leases) > 0, err
+	return slices.Collect(maps.Keys(leases)), err
 }
 
 func deletesRecord(bucket, object string) string {
 	return retrievalDeletes + getSHA256Hash([]byte(bucket+SlashSeparator+object))
 }
 
-// recordedDeletes returns the version IDs that clients have deleted, and "" for the key itself. The caller holds the key's lock.
-func (z *erasureServerPools) recordedDeletes(ctx context.Context, bucket, object string) (ids []string, err error) {
-	err = z.readRecord(ctx, deletesRecord(bucket, object), &ids, ObjectOptions{NoLock: true})
+// recordedDeletes returns the version IDs that clients have deleted during a run, and "" for the key itself. The caller holds the key's lock.
+func (z *erasureServerPools) recordedDeletes(ctx context.Context, run, bucket, object string) (ids []string, err error) {
+	var entries []string
+	err = z.readRecord(ctx, deletesRecord(bucket, object), &entries, ObjectOptions{NoLock: true})
+	for _, entry := range entries {
+		if owner, id, found := strings.Cut(entry, SlashSeparator); found && (owner == run || owner == anyRun) {
+			ids = append(ids, id)
+		}
+	}
 	return ids, err
 }
 
-func (z *erasureServerPools) recordDelete(ctx context.Context, bucket, object, versionID string) error {
-	ids, err := z.recordedDeletes(ctx, bucket, object)
-	if err != nil || slices.Contains(ids, versionID) {
+// recordDelete adds an entry RUN/VERSION for each run. A run that begins later does not see them.
+func (z *erasureServerPools) recordDelete(ctx context.Context, runs []string, bucket string, object ObjectV) error {
+	var entries []string
+	name := deletesRecord(bucket, object.ObjectName)
+	if err := z.readRecord(ctx, name, &entries, ObjectOptions{NoLock: true}); err != nil {
 		return err
 	}
-	return z.writeRecord(ctx, deletesRecord(bucket, object), append(ids, versionID))
+	known := len(entries)
+	for _, run := range runs {
+		if entry := run + SlashSeparator + object.VersionID; !slices.Contains(entries, entry) {
+			entries = append(entries, entry)
+		}
+	}
+	if len(entries) == known {
+		return nil
+	}
+	return z.writeRecord(ctx, name, entries)
 }
 
 // noteDeletes is called under the keys' locks: before the delete of a version, and after that of a key if it has changed nothing.
@@ -138,13 +158,16 @@ func (z *erasureServerPools) noteDeletes(ctx context.Context, bucket string, obj
 	if len(objects) == 0 {
 		return nil
 	}
-	watched, unknown := z.retrievalWatches(ctx, bucket)
-	if !watched && unknown == nil {
+	runs, unknown := z.watchingRuns(ctx, bucket)
+	if unknown != nil {
+		runs = []string{anyRun}
+	}
+	if len(runs) == 0 {
 		return nil
 	}
 	for _, object := range objects {
 		// No delete fails because of a set without quorum, unless a restore is known to run.
-		if err := z.recordDelete(ctx, bucket, object.ObjectName, object.VersionID); err != nil && watched {
+		if err := z.recordDelete(ctx, runs, bucket, object); err != nil && unknown == nil {
 			return err
 		}
 	}
@@ -163,7 +186,7 @@ func (z *erasureServerPools) noteVersionDeletes(ctx context.Context, bucket stri
 
 // checkForcedDelete lets the forced delete of a prefix wait until no restore could bring its keys back.
 func (z *erasureServerPools) checkForcedDelete(ctx context.Context, bucket string) error {
-	if watched, _ := z.retrievalWatches(ctx, bucket); watched {
+	if runs, _ := z.watchingRuns(ctx, bucket); len(runs) > 0 {
 		return SlowDown{}
 	}
 	return nil

@@ -57,11 +57,7 @@ func beginPull(ctx context.Context, bucket, object string, source minio.ObjectIn
 		return pulledWrite{}, nil // It arrives as ciphertext.
 	}
 	request := (&http.Request{Header: rules.encryption}).WithContext(ctx)
-	config, _ := globalBucketSSEConfigSys.Get(bucket)
-	config.Apply(request.Header, sse.ApplyOptions{AutoEncrypt: globalAutoEncryption})
-	if kind := opts.UserDefined[xhttp.AmzServerSideEncryption]; kind != "" && GlobalKMS != nil && !crypto.Requested(request.Header) {
-		request.Header.Set(xhttp.AmzServerSideEncryption, kind) // It is encrypted at its source.
-	}
+	choosePullEncryption(request.Header, bucket, opts.UserDefined[xhttp.AmzServerSideEncryption])
 	crypto.RemoveSSEHeaders(opts.UserDefined)
 	request.Header.Set(xhttp.ContentType, source.ContentType)
 	compressed := isCompressible(request.Header, object) && source.Size > minCompressibleSize
@@ -83,6 +79,15 @@ func beginPull(ctx context.Context, bucket, object string, source minio.ObjectIn
 		return pulledWrite{}, err
 	}
 	return pulledWrite{(*crypto.ObjectKey)(key), crypto.S3.IsRequested(request.Header), compressed}, nil
+}
+
+// choosePullEncryption completes the header with the bucket's default, or else with the kind that the version has at its source.
+func choosePullEncryption(header http.Header, bucket, atSource string) {
+	config, _ := globalBucketSSEConfigSys.Get(bucket)
+	config.Apply(header, sse.ApplyOptions{AutoEncrypt: globalAutoEncryption})
+	if atSource != "" && GlobalKMS != nil && !crypto.Requested(header) {
+		header.Set(xhttp.AmzServerSideEncryption, atSource)
+	}
 }
 
 // reader compresses and encrypts a part, or the whole object if part is 0. The caller releases it after the write.
