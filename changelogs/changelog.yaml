@@ -1600,13 +1600,13 @@ releases:
           \ minio_takeover_confirm=CLUSTER_NAME``. That also accepts\n    the objects\
           \ that the lost cluster has left in its tiers. A bucket of another name\
           \ cannot take over a backup.\n\n- **A new replication rule** needs `that\
-          \ confirmation <docs/backup.md#bring-back-the-cluster>`__ once if its target\
+          \ confirmation <docs/replication.md#a-replica-has-one-source>`__ once if its target\
           \ has no record and holds\n  other objects, or if the controller cannot\
           \ read the target.\n- **A test cluster with** ``minio_drill`` lacks the\
           \ mark of a drill, and is refused. On each test host, run\n  ``sudo touch\
           \ /etc/oracle1-minio-drill``. Remove ``minio_lb_address``, run ``destroy.yml\
           \ -e minio_server_destroy_data=true``, wipe the\n  drives, and `install\
-          \ it again <docs/backup.md#practise-on-a-test-cluster>`__. A drill gets\
+          \ it again <docs/restore.md#practise-on-a-test-cluster>`__. A drill gets\
           \ only the notification, audit and log targets that\n  are named ``drill``,\
           \ uses the folder ``oracle1-drill`` in each tier, and sends no heartbeat.\n"
         - "**Step 7: Correct your scripts and playbooks.**\n\n- ``status.yml`` prints\

@@ -11,7 +11,7 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Apply the schedule, if backup.yml has ever run
+    - name: Apply the schedule, if backup.yml has ever run or there is a backup site
       ansible.builtin.import_role:
         name: oracle1.minio.minio_backup
         tasks_from: resume

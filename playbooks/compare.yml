@@ -1,5 +1,5 @@
 ---
-# Compare all that the manifest replicates with its replicas, and fail if they lack something. It only reads (docs/backup.md).
+# Compare the buckets with their replicas, and fail for all that would stop a restore. It only reads (docs/backup.md).
 - name: Check the inventory
   ansible.builtin.import_playbook: _inventory.yml
 

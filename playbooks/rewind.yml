@@ -1,7 +1,7 @@
 ---
 # Restore a versioned bucket to an earlier time. Removes no version. With --check, it shows the plan.
 #   ansible-playbook playbooks/rewind.yml -i inventories/prod -e minio_rewind_bucket=oracle1-backups -e minio_rewind_time=2026-01-31T13:55+01:00
-# It uses only the S3 API, so it needs neither SSH nor the cluster's lock.
+# It is retrieve.yml with a time, and hides the newer keys. It needs neither SSH nor the cluster's lock.
 - name: Check the inventory
   ansible.builtin.import_playbook: _inventory.yml
 

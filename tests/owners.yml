@@ -39,14 +39,14 @@ modules:
   - roles/minio_{backup/files,configure,lb/templates/nginx,report}/*
   - roles/minio_lb/{files/minio_lb_acme.py,files/rules.yml,templates/nginx.conf.j2}
   - roles/minio_grafana/files/*
-  - roles/minio_operations/tasks/{heal,heal_unpatched,resync,rewind}.yml
+  - roles/minio_operations/tasks/{heal,heal_unpatched,other_variables,resync,rewind}.yml
   - plugins/module_utils/_facts/{acme,drive_speed}.py
   - roles/minio_operations/{defaults,vars}/main/{healing,rewind}.yml
   - playbooks/{configure,credentials,heal,report,resync,rewind,status}.yml
   - tests/{modules,support/collection}/*
   - "{requirements.txt,.config/requirements.lock}"
   - roles/minio_{cluster/tasks/retire_account,backup/tasks/account,prometheus/tasks/account}.yml
-  - docs/{backup,buckets,configuration,credentials,load_balancer,replication,security}.md
+  - docs/{backup,backup_settings,buckets,configuration,credentials,load_balancer,replication,restore,security}.md
   - docs/reference/own_playbooks.md
   - &emergencies "{docs/emergencies.md,tests/support/emergencies.py}"
 modules-awx:
@@ -114,8 +114,9 @@ molecule-sites:
   - docs/replication.md
 molecule-sites-short:
   - *sites
-  - "{playbooks/compare.yml,playbooks/retrieve.yml,inventories/backup/*,docs/backup.md,docs/emergencies.md}"
-  - roles/minio_operations/{tasks/recovery.yml,tasks/recovery/*,defaults/main/recovery.yml}
+  - "{playbooks/compare.yml,playbooks/recover.yml,playbooks/retrieve.yml,inventories/backup/*,docs/backup.md,docs/restore.md,docs/emergencies.md}"
+  - roles/minio_backup/tasks/{choose,recover}.yml
+  - roles/minio_operations/{tasks/recovered.yml,tasks/recovery.yml,tasks/recovery/*,defaults/main/recovery.yml}
 molecule-rocky9-short: [lab/lookalikes/*, roles/minio_prometheus/tasks/archives.yml, molecule/shared/archives.yml]
 molecule-rocky9: [roles/minio_grafana/tasks/remove.yml, molecule/shared/tests/test_95_life.py]
 molecule-ubuntu2404:

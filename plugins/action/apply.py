@@ -18,8 +18,8 @@ from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.errors import Problem
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest.backup_site import RECORDS
 from ansible_collections.oracle1.minio.plugins.module_utils._manifest.drill import isolated
-from ansible_collections.oracle1.minio.plugins.module_utils._recovery.owners import RECORDS
 from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest.parts import merged, read
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.progress import Watched
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import accounts, derive
@@ -34,6 +34,8 @@ class ActionModule(Watched):
     adapts = True
     # Whether the module refuses retired secret keys.
     guards = True
+    # Whether the module always needs the manifest as JSON. Of a dict, no_log masks each value.
+    serializes = False
     _secrets: derive.Secrets
 
     def run(
@@ -64,7 +66,7 @@ class ActionModule(Watched):
             path = given.pop("manifest_file", None)
             if boolean(self._variable("minio_drill", task_vars) or given.get("drill") or False):
                 given["drill"] = True
-            if not derived and not path and given.get("drill") is not True:
+            if not (derived or path or self.serializes) and given.get("drill") is not True:
                 return given
             parts = {"manifest": given.get("manifest") or {}}
             if path:

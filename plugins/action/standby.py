@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ansible_collections.oracle1.minio.plugins.action import apply
 
 
@@ -13,3 +15,9 @@ class ActionModule(apply.ActionModule):
     derives = True
     adapts = False
     guards = False
+    serializes = True
+
+    def arguments(self, task_vars: dict[str, Any]) -> dict[str, Any]:
+        # A rewind writes no account, so it needs no master secret.
+        self.derives = self._task.args.get("action") != "rewind"
+        return super().arguments(task_vars)

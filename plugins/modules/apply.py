@@ -59,6 +59,29 @@ options:
     description: Internal. The action plugin passes the fingerprints of the derived keys here.
     type: json
     version_added: 2.0.0
+  backup_site:
+    description: Internal. The value of C(minio_backup_site). It gives buckets their rule.
+    type: dict
+    version_added: 3.0.0
+    suboptions:
+      endpoint:
+        description: Its URL.
+        type: str
+      access_key:
+        description: The account that replicates.
+        type: str
+        default: replicator
+      secret_key:
+        description: That account's secret key.
+        type: str
+      ca:
+        description: Its CA certificate.
+        type: str
+      exclude:
+        description: Buckets that get no copy.
+        type: list
+        elements: str
+        default: []
   review:
     description: Internal. The role minio_configure passes what RV(leftovers) needs here.
     type: dict

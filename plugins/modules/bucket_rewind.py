@@ -13,9 +13,11 @@ description:
     metadata, tags and encryption. A key that did not exist gets a delete marker.
   - Changes only keys that differ, and removes no version, so the restore can be undone. If it is
     interrupted, the next run completes it.
-  - If a key cannot be restored, the others still are. The task then fails and names the key.
+  - If a key cannot be restored, the others still are. The task then fails and names the key. So it
+    does for a key that a client has changed meanwhile.
+  - It reads only this cluster's versions. The playbook C(rewind.yml) also reads the replicas.
   - Two versions that differ only in their ETag are downloaded up to the first different bytes.
-  - The collection's C(docs/backup.md) lists what a restore cannot bring back.
+  - The collection's C(docs/restore.md) lists what a restore cannot bring back.
 author:
   - The oracle1.minio maintainers (@oracle1)
 options:
@@ -123,7 +125,7 @@ requests:
 """
 
 from ansible_collections.oracle1.minio.plugins.module_utils._engine.action import perform
-from ansible_collections.oracle1.minio.plugins.module_utils._operations.rewind import SPEC, prepare
+from ansible_collections.oracle1.minio.plugins.module_utils._recovery.rewind import SPEC, prepare
 
 
 def main() -> None:

@@ -18,9 +18,12 @@ options:
   action:
     description:
       - The step to run. V(locate) only checks that a rebuild has a source.
-      - Each step fails if a replica has another source. V(claim) only checks and records that.
+      - Each step fails if a replica has another source. V(claim) only checks and records that,
+        and creates the backup site's buckets.
+      - V(survey), V(settings), V(loaded) and V(recover) are the steps of C(recover.yml).
     type: str
-    choices: [failover, locate, rebuild, failback, compare, repair, retrieve, claim]
+    choices: [failover, locate, rebuild, failback, compare, repair, retrieve, claim, rewind,
+      survey, settings, loaded, recover]
     required: true
   cluster:
     description: Name of the primary's cluster.
@@ -52,6 +55,29 @@ options:
       primary_endpoint:
         description: URL at which the standby reaches the primary. Defaults to O(endpoint).
         type: str
+  backup_site:
+    description: Internal. The value of C(minio_backup_site).
+    type: dict
+    version_added: 3.0.0
+    suboptions:
+      endpoint:
+        description: Its URL.
+        type: str
+      access_key:
+        description: The account that replicates.
+        type: str
+        default: replicator
+      secret_key:
+        description: That account's secret key.
+        type: str
+      ca:
+        description: Its CA certificate.
+        type: str
+      exclude:
+        description: Buckets that get no copy.
+        type: list
+        elements: str
+        default: []
   keep:
     description: Whose state stays current for keys that the sites serve differently.
     type: str
@@ -70,6 +96,50 @@ options:
     type: str
     default: ""
     version_added: 2.0.0
+  prefix:
+    description: The prefix that V(rewind) restores in the bucket O(path).
+    type: str
+    default: ""
+    version_added: 3.0.0
+  key:
+    description: The key that V(rewind) restores in the bucket O(path).
+    type: str
+    default: ""
+    version_added: 3.0.0
+  hide_newer:
+    description: Whether keys that are newer than O(time) get a delete marker.
+    type: bool
+    default: false
+    version_added: 3.0.0
+  allow_empty:
+    description: Accept a O(time) at which the bucket had no object.
+    type: bool
+    default: false
+    version_added: 3.0.0
+  use_replicas:
+    description: Whether a restore to O(time) reads the replicas.
+    type: bool
+    default: true
+    version_added: 3.0.0
+  archive:
+    description: A backup of the settings, in place of the backup site's newest.
+    type: path
+    default: ""
+    version_added: 3.0.0
+  archive_key:
+    description: The private key that decrypts the backup.
+    type: str
+    version_added: 3.0.0
+  archive_dir:
+    description: Where the backup from the backup site is saved.
+    type: path
+    version_added: 3.0.0
+  problems:
+    description: What the module M(oracle1.minio.restore) has not restored before V(loaded).
+    type: list
+    elements: str
+    default: []
+    version_added: 3.0.0
   history:
     description: Whether V(retrieve) brings back all versions and delete markers.
     type: bool
@@ -154,6 +224,14 @@ standby:
     restart_needed:
       description: Whether a rebuild must be repeated after a restart of the primary.
       type: bool
+    archive:
+      description: After V(settings), the path of the backup to restore, or empty.
+      type: str
+      version_added: 3.0.0
+    failure:
+      description: After V(loaded) and V(recover), what has not come back, or empty.
+      type: str
+      version_added: 3.0.0
     report:
       description: Lines for the operator.
       type: list

@@ -17,6 +17,7 @@ backup minio_backup:
   - [minio_backup_keep_days, 7, *backup, '"keep_days": 7,']
   - [minio_backup_paths, [/etc/hosts], *backup, '"paths": [ "/etc/hosts" ]']
   - [minio_backup_offsite, {endpoint: "https://example.com", access_key: a, secret_key: b, bucket: far}, *backup, '"offsite": { ... "bucket": "far"']
+  - [minio_backup_site, {endpoint: "https://example.com", secret_key: b}, *backup, '"site": { "access_key": "replicator"']
   - [minio_backup_recipient, &pem "-----BEGIN CERTIFICATE-----\nT3duQ0E=\n-----END CERTIFICATE-----\n", /etc/minio/backup/recipient.crt, T3duQ0E=]
   - [minio_backup_paths, [/root/notes], *backup_unit, ProtectHome=true ... ProtectHome=read-only]
 
@@ -91,6 +92,7 @@ prepare minio_tls:
   - [minio_tls_shared_name, nodes.example.com, *names, "DNS:nodes.example.com"]
   - [minio_domain, s3.example.com, *names, "DNS:*.s3.example.com"]
   - [minio_tls_extra_authorities, *pem, /etc/minio/certs/CAs/extra.crt, T3duQ0E=]
+  - [minio_backup_site, {endpoint: "https://example.com", secret_key: b, ca: *pem}, /etc/minio/certs/CAs/extra.crt, T3duQ0E=]
   - [minio_tls_cert_file, own.crt, copy.src, $PWD/own.crt, own_tls]
   - [minio_tls_key_file, own.key, copy.src, $PWD/own.key, own_tls]
 
@@ -294,15 +296,17 @@ failover minio_operations:
   - [minio_retrieve_path, photos/a, standby.path, photos/a]
   - [minio_retrieve_time, "2026-01-31T13:55Z", standby.time, "2026-01-31T13:55Z"]
   - [minio_retrieve_history, true, standby.history, true]
+  - [minio_retrieve_hide_newer, true, standby.hide_newer, true]
+  - [minio_retrieve_use_replicas, false, standby.use_replicas, false]
   - [minio_retrieve_newer, skip, standby.newer, skip]
 
 rewind minio_operations:
-  - [minio_rewind_key, a, bucket_rewind.key, a]
-  - [minio_rewind_allow_empty, true, bucket_rewind.allow_empty, true]
-  - [minio_rewind_bucket, photos, bucket_rewind.bucket, photos]
-  - [minio_rewind_prefix, invoices/, bucket_rewind.prefix, invoices/]
-  - [minio_rewind_time, "2026-01-31T13:55Z", bucket_rewind.time, "2026-01-31T13:55Z"]
-  - [minio_rewind_delete_new, false, bucket_rewind.delete_new, false]
+  - [minio_rewind_key, a, standby.key, a]
+  - [minio_rewind_allow_empty, true, standby.allow_empty, true]
+  - [minio_rewind_bucket, photos, standby.path, photos]
+  - [minio_rewind_prefix, invoices/, standby.prefix, invoices/]
+  - [minio_rewind_time, "2026-01-31T13:55Z", standby.time, "2026-01-31T13:55Z"]
+  - [minio_rewind_delete_new, false, standby.hide_newer, false]
 
 replace_drive minio_operations:
   - [minio_topology_host, minio2, heal.drives, "minio2:"]

@@ -47,6 +47,7 @@ def test_hosts_are_checked_for_the_mark_of_a_drill_before_a_change(playbook: str
     modules = [
         "mark" if "drill=minio_drill" in str(task.args) else task.module
         for task in dry_run.tasks(playbook)
+        if "listen" not in task.path[-1]  # A handler follows a change.
     ]
     # A drill refuses the first step of a rebuild.
     guard = "standby" if playbook == "rebuild" else "mark"

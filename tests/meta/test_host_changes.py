@@ -37,6 +37,7 @@ def host_changing() -> list[str]:
 def hosts(task: Task, groups: Data) -> set[str]:
     """The hosts of the task's play."""
     variables = {"groups": groups, "minio_topology_host": "new", "ansible_skip_tags": []}
+    variables["ansible_check_mode"] = False
     for step in task.path:
         variables |= step.get("vars", {})
     found: set[str] = set()

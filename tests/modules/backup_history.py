@@ -204,6 +204,7 @@ class History:
 
     def purge(self, count: int) -> None:
         """Remove old versions to free space. The backup keeps them."""
+        self.put("purged", 900)  # Otherwise the key would be erased.
         for _number in range(count):
             version = self.backup.put("purged", bytes(PURGED << 20))
             must(self.cluster.delete(1, f"/{NAME}/purged", versionId=version))

@@ -9,6 +9,7 @@ At its end, clients read what the model says, unless a failed step has named the
 from __future__ import annotations
 
 import contextlib
+import re
 import shutil
 import threading
 import time
@@ -210,6 +211,11 @@ class Model:
     def retrieve_path(self, path: str, delay: Callable[[str, str], None]) -> None:
         with self.watched(delay):
             said = self.backup.result("retrieve", path=path, **self.options).get("msg", "")
+        if changed := re.search(r"as the clients left them: (.*)\. To (keep|include)", said):
+            named = {name.removeprefix(f"{NAME}/") for name in changed[1].split("; ")}
+            if blamed := named - self.clients.changed.keys():
+                self.faults.append(f"no client has changed {sorted(blamed)}")
+            said = said if "Remove the cause" in said else ""
         if not self.story.fits or self.is_unreadable:
             if not said:
                 self.faults.append("a restore passes that cannot be done")

@@ -31,26 +31,40 @@ SSE_C = {"SSECustomerAlgorithm": "AES256", "SSECustomerKey": "k" * 32}
 SAMPLE = ROOT / "inventories/backup/group_vars/all"
 
 
+KEPT = {"id": "old-versions", "noncurrent_expire_days": 90, "noncurrent_expire_newer_versions": 3}
+
+
 class Backup:
-    def __init__(self, cluster: Nodes, site: Nodes) -> None:
+    """The bucket has a written rule, as in 2.0.0. With `setting`, minio_backup_site gives it one."""
+
+    def __init__(self, cluster: Nodes, site: Nodes, setting: bool = False) -> None:
         self.cluster, self.site = cluster, site
         theirs = yaml.safe_load((SAMPLE / "manifest.yml").read_text())["minio_configure_manifest"]
         theirs["users"][0]["secret_key"] = SECRET
+        self.bucket: dict = {"name": NAME, "versioning": "enabled"}
+        self.manifest: dict = {"buckets": [self.bucket]}
+        self.setting: dict = {}
+        login = {"endpoint": site.url(1), "secret_key": SECRET}
+        if setting:
+            self.setting["backup_site"] = login
+        else:
+            theirs["buckets"].insert(0, {"name": NAME, "object_lock": True, "lifecycle": [KEPT]})
+            target = {**login, "bucket": NAME, "access_key": "replicator"}
+            self.bucket["replication"] = [{"id": "backup", "deletes": False, "target": target}]
         module(site, "apply", manifest=theirs)
-        (block,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
-        self.manifest = yaml.safe_load(block)["minio_configure_manifest_backup"]
-        (self.bucket,) = self.manifest["buckets"]
-        self.bucket["replication"][0]["target"] |= {"endpoint": site.url(1), "secret_key": SECRET}
 
-    def configure(self, **more) -> None:
+    def configure(self, **more) -> dict:
         self.bucket |= more
-        module(self.cluster, "apply", manifest=self.manifest)
+        if self.setting:
+            assert not (claimed := self.result("claim")).get("failed"), claimed["msg"]
+        return module(self.cluster, "apply", manifest=self.manifest, **self.setting)
 
     def result(self, action: str, check: bool = False, **more) -> dict:
         given = {
             "action": action,
             "cluster": "oracle1",
             "manifest": json.dumps(self.manifest),
+            **self.setting,
             **more,
         }
         return execute("standby", account(self.cluster) | given, check)
@@ -119,7 +133,12 @@ def rot(nodes: Nodes, key: str) -> None:
 
 @contextlib.contextmanager
 def sites(
-    folder: Path, ours: Mapping[str, str], theirs: Mapping[str, str], tls: bool = False, **layout
+    folder: Path,
+    ours: Mapping[str, str],
+    theirs: Mapping[str, str],
+    tls: bool = False,
+    setting: bool = False,
+    **layout,
 ) -> Iterator[Backup]:
     """layout: arguments of the cluster's Nodes."""
     settings = yaml.safe_load((SAMPLE / "main.yml").read_text())["minio_server_settings"]
@@ -136,4 +155,4 @@ def sites(
             certs=certs,
         ) as site,
     ):
-        yield Backup(cluster, site)
+        yield Backup(cluster, site, setting)

@@ -456,7 +456,7 @@ def test_backup_of_local_files_is_copied_to_an_offsite_bucket(
         .read()
     )
     assert there == archive(settings).read_bytes()
-    # Decrypt with the command from docs/backup.md.
+    # Decrypt with the command from docs/backup_settings.md.
     unpacked = tmp_path / "unpacked"
     unpacked.mkdir()
     subprocess.run(

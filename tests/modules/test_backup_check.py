@@ -21,7 +21,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations.versions
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import proof
 from ansible_collections.oracle1.minio.plugins.module_utils._recovery import sites as recovery
-from tests.modules.backup_sites import NAME, SAMPLE, SECRET, Backup, kms, rot, sites
+from tests.modules.backup_sites import KEPT, NAME, SAMPLE, SECRET, Backup, kms, rot, sites
 from tests.support import ROOT
 from tests.support.builds import patched, released
 from tests.support.collection.modules import account, module
@@ -33,7 +33,6 @@ from tests.support.s3 import must
 from tests.support.waiting import until
 
 ACCOUNT = {"name": "replicator", "policies": ["replicate"], "secret_key": SECRET}
-KEPT = {"noncurrent_expire_days": 90, "noncurrent_expire_newer_versions": 3}
 
 
 @pytest.fixture
@@ -61,19 +60,14 @@ def listing(backup: Backup) -> bytes:
     return backup.cluster.get(1, f"/{NAME}", versions="", metadata="true").body
 
 
-def test_sample_backup_keeps_at_least_what_the_sample_cluster_keeps() -> None:
-    ours = {one["name"]: one for one in sample(ROOT / "inventories/prod/group_vars/all")["buckets"]}
-    shared = [one for one in sample(SAMPLE)["buckets"] if one["name"] in ours]
-    assert shared
-    for bucket in shared:
-        for rule in bucket["lifecycle"]:
-            limits = ("noncurrent_expire_days", "noncurrent_expire_newer_versions")
-            assert rule.keys() <= {"id", *limits}
-            assert any(
-                own.keys() <= {"id", *limits}
-                and all(own.get(name, 0) <= rule.get(name, 0) for name in limits)
-                for own in ours[bucket["name"]]["lifecycle"]
-            )
+def test_sample_backup_keeps_at_least_what_the_sample_cluster_keeps(tmp_path: Path) -> None:
+    buckets = sample(ROOT / "inventories/prod/group_vars/all")["buckets"]
+    (ours,) = (one["lifecycle"][0] for one in buckets if one.get("versioning"))
+    with sites(tmp_path, {}, {}, setting=True) as backup:
+        backup.configure()
+        theirs = backup.site.get(1, f"/{NAME}", lifecycle="")
+    assert int(theirs.one("NoncurrentDays")) >= ours["noncurrent_expire_days"]
+    assert int(theirs.one("NewerNoncurrentVersions")) >= ours["noncurrent_expire_newer_versions"]
 
 
 @pytest.mark.parametrize(
@@ -175,7 +169,7 @@ def test_version_that_only_the_cluster_keeps_is_named(backup: Backup) -> None:
         backup.put("key", x_minio_source_mtime=f"{year}-01-01T00:00:00Z") for year in (2020, 2021)
     ]
     until("its status", lambda: b"PENDING" not in listing(backup))
-    backup.configure(lifecycle=[{"id": "old", **KEPT}])
+    backup.configure(lifecycle=[KEPT])
     shorter = {"name": NAME, "lifecycle": [{"id": "old-versions", "noncurrent_expire_days": 90}]}
     module(backup.site, "apply", manifest={"buckets": [shorter]})
     # As that rule does, 90 days after the next version has arrived.
@@ -184,7 +178,7 @@ def test_version_that_only_the_cluster_keeps_is_named(backup: Backup) -> None:
         f"have gaps.*expired on a replica: {NAME}/key .version {ids[0]}", backup.step("compare")
     )
 
-    module(backup.site, "apply", manifest={"buckets": sample(SAMPLE)["buckets"]})
+    module(backup.site, "apply", manifest={"buckets": [{"name": NAME, "lifecycle": [KEPT]}]})
     assert "key (missing" in backup.step("compare")
     assert backup.resync() == ""
     assert version_ids(backup.site, f"/{NAME}") == ids[::-1]

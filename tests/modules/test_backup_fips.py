@@ -127,7 +127,7 @@ def opened(archive: Path, recipient: Path, mode: Environment) -> restore.Archive
 
 
 def unpacked(archive: Path, recipient: Path, mode: Environment) -> bytes:
-    """Decrypt with the command of docs/backup.md."""
+    """Decrypt with the command of docs/backup_settings.md."""
     command = "openssl cms -decrypt -binary -inform DER -in".split()
     return subprocess.check_output(
         [*command, archive, "-inkey", recipient.with_suffix(".key")], env={**os.environ, **mode}

@@ -25,7 +25,9 @@ from tests.support.nodes import Nodes
 from tests.support.replicas import version_ids
 from tests.support.s3 import must
 
-ACTIONS, RECORD = SPEC["action"]["choices"], f"/oracle1-sources/{NAME}"
+# The first steps of recover.yml use no target, and always need the confirmation.
+ACTIONS = [one for one in SPEC["action"]["choices"] if one not in ("survey", "settings")]
+RECORD = f"/oracle1-sources/{NAME}"
 CONFIRM = "-e minio_takeover_confirm=oracle1"
 
 
@@ -130,7 +132,7 @@ def test_drill_sends_nothing_to_the_real_cluster_or_its_backup(backup, drill) ->
         assert "is no test cluster" in refused["msg"]
     assert backup.cluster.list(1, "/from-the-drill").status == 404
     assert module(drill, "bucket", **bucket, endpoint=[dead, drill.url(1)])["changed"]
-    for action in set(ACTIONS) - {"claim", "compare", "retrieve"}:
+    for action in set(ACTIONS) - {"claim", "compare", "retrieve", "rewind", "loaded", "recover"}:
         assert "minio_drill is true" in step(backup, drill, action, drill=True)["msg"], action
     own = Client(Connection([drill.url(1)], ACCESS_KEY, SECRET_KEY, drill=True))
     with pytest.raises(WriteInCheckMode):

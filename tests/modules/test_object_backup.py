@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -75,7 +76,9 @@ def test_comparison_knows_the_rules_and_retrieve_asks_before_it_revives_an_uploa
     backup.put("db/expired", x_minio_source_mtime="2020-01-01T00:00:00Z")
     backup.configure(lifecycle=[{"id": "old", "expire_days": 30}])
     until("the expiry", lambda: b"<DeleteMarker>" in cluster.get(1, f"/{NAME}", versions="").body)
-    must(cluster.delete(1, f"/{NAME}/db/purged", versionId=backup.put("db/purged")))
+    backup.put("db/purged")
+    for folder in list(cluster.directory.glob(f"*/{NAME}/db/purged")):
+        shutil.rmtree(folder)
     good = backup.put("db/undone")
     assert re.search(
         "all that the rules select.*1 keys are left out.*/left-out.*only on a replica.*db/purged",
@@ -116,7 +119,7 @@ def test_damaged_copy_fails_comparison_and_resync_until_it_is_repaired(
         "x_amz_object_lock_retain_until_date": "2090-01-01T00:00:00Z",
     }
     backup.put("locked", body := os.urandom(1 << 20), **lock)
-    must(backup.cluster.delete(1, f"/{NAME}/gone", versionId=backup.put("gone", body)))
+    must(backup.cluster.delete(1, f"/{NAME}/gone", versionId=(gone := backup.put("gone", body))))
     backup.put("sound", body)
     for key in ("locked", "gone"):
         rot(backup.site, key)
@@ -127,7 +130,9 @@ def test_damaged_copy_fails_comparison_and_resync_until_it_is_repaired(
     assert "minio_recovery_read is 'other'" in backup.step("compare", read="other")
     assert "no such key" in backup.step("compare", read=f"{NAME}/lock")
     assert f"1 repairs were made. {NAME}/locked" in backup.step("repair", damaged="/")
-    assert re.search(f"have gaps.*2 read.*has no copy: {NAME}/gone", backup.step("compare"))
+    assert f"has no copy: {NAME}/gone" in backup.result("compare")["msg"]
+    must(backup.site.delete(1, f"/{NAME}/gone", versionId=gone))
+    assert re.search("are complete.*2 read", backup.step("compare"))
     got = backup.site.get(1, f"/{NAME}/locked")
     assert (got.body, got.headers["x-amz-object-lock-mode"]) == (body, "COMPLIANCE")
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import io
 import json
 import os
@@ -283,6 +284,8 @@ def test_slips_are_refused_with_their_variable(backup: Backup) -> None:
         ({"path": NAME, "time": "2999-01-31T12:00Z"}, "in the future"),
         ({"path": f"{NAME}/folder/key", "time": "2001-01-31T12:00Z"}, "was not served at"),
         ({"path": NAME, "time": "2026-01-31T12:00Z", "history": True}, "Give one of them"),
+        ({"path": NAME, "hide_newer": True}, "needs a time"),
+        ({"path": NAME, "time": "2001-01-31T12:00Z", "hide_newer": True}, "Check the date"),
         ({"path": NAME, "newer": "yes"}, "give restore or skip"),
         ({"path": "probe"}, "no replica"),
         ({"path": "probe/key"}, "versioning is not enabled"),
@@ -298,8 +301,10 @@ def test_deny_binds_a_restore_as_it_binds_an_upload(backup: Backup) -> None:
     policy = {"Version": "2012-10-17", "Statement": [deny | {"Resource": f"arn:aws:s3:::{NAME}/*"}]}
     renew(backup)
     must(backup.cluster.set(1, BUCKET, "policy", json.dumps(policy).encode()), 200, 204)
-    assert "forbids s3:PutObject" in backup.step("retrieve", path=NAME)
+    for action in ("compare", "retrieve"):
+        assert "forbids s3:PutObject for 1 keys" in backup.result(action, True, path=NAME)["msg"]
     backup.configure(encryption={"algorithm": "sse-s3"})
+    assert "are complete" in backup.step("compare")
     assert "Came back: 1 keys" in backup.step("retrieve", path=NAME)
 
 
@@ -331,36 +336,139 @@ def test_backup_site_of_1_5_0_gives_all_but_sse_c_and_its_cluster_is_refused(bac
 
 
 @nightly
-def test_second_run_to_a_time_keeps_what_clients_did_since_the_first(
-    backup: Backup, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    for key in ("deleted", "rotten", "stays", "written"):
-        backup.put(key, os.urandom(1 << 20))
-    time, before = time_of(backup, "written"), served(backup)
-    for nodes in (backup.cluster, backup.site):
-        rot(nodes, "rotten")
-    for key in before:
-        backup.put(key, b"bad")
-    assert "1 have failed" in backup.step("retrieve", path=NAME, time=time)
-    backup.put("written", b"new work")
-    must(backup.cluster.delete(1, f"{BUCKET}/deleted"))
-    monkeypatch.setenv("HOME", str(tmp_path / "another-controller"))
-    said = backup.step("retrieve", path=NAME, time=time)
-    assert re.search("2 keys .* changed by clients.* continues the restore that began", said)
-    assert served(backup) == {"rotten": b"bad", "stays": before["stays"], "written": b"new work"}
-
-    # A restore to another time ends the unfinished one.
-    assert "failed" not in backup.step("retrieve", path=NAME, time=time_of(backup, "written"))
-    said = backup.step("retrieve", path=NAME, time=time)
-    assert "continues" not in said and served(backup) == {**before, "rotten": b"bad"}
+def test_time_needs_the_backup_site_unless_the_operator_does_without(backup: Backup) -> None:
+    backup.put("key")
+    time = time_of(backup, "key")
+    backup.put("key", b"bad")
     backup.site.kill(1)
-    assert "rewind.yml uses this cluster's" in backup.step("retrieve", path=NAME, time=time)
+    for action in ("retrieve", "rewind"):
+        assert "minio_retrieve_use_replicas=false" in backup.step(action, path=NAME, time=time)
+    assert "Came back: 1" in backup.step("rewind", path=NAME, time=time, use_replicas=False)
+    assert served(backup) == {"key": b"good"}
 
 
 @nightly
-def test_erasure_that_was_passed_on_does_not_come_back(backup: Backup) -> None:
-    must(backup.cluster.delete(1, f"{BUCKET}/key", versionId=backup.put("key")))
+def test_undo_time_knows_a_delete_that_only_the_backup_has(backup: Backup) -> None:
+    backup.put("key")
+    time = time_of(backup, "key")
+    must(backup.cluster.delete(1, f"{BUCKET}/key"))
+    arrive(backup)
+    renew(backup)
+    assert "1 older versions stay" in backup.step("retrieve", path="/")
+    undo = re.search(r"undo_time is (\S+)\.", backup.step("retrieve", path=NAME, time=time))[1]
+    assert served(backup) == {"key": b"good"}
+    backup.step("rewind", path=NAME, time=undo, hide_newer=True)
+    assert served(backup) == {}
+
+
+def overwrite(backup: Backup, key: str, body: bytes, keeps: str) -> None:
+    """Write under the version's ID. `keeps` names what else of its listing stays."""
+    old = backup.cluster.get(1, BUCKET, versions="", prefix=key)
+    forged = {"time": "x-minio-source-mtime", "etag": "x-minio-source-etag"}
+    listed = {"time": old.one("LastModified"), "etag": hashlib.md5(b"good").hexdigest()}
+    headers = {forged[name]: listed[name] for name in keeps.split()}
+    query = {"versionId": old.one("VersionId")}
+    for sent in ({}, headers):  # The server skips a write that names the stored ETag.
+        must(backup.cluster.request(1, "PUT", f"{BUCKET}/{key}", query, sent, body))
+
+
+@pytest.mark.parametrize(
+    "mode", ["time", *(pytest.param(one, marks=nightly) for one in ("now", "history"))]
+)
+def test_version_that_was_overwritten_under_its_id_comes_back(backup: Backup, mode: str) -> None:
+    attacks = {
+        "a": (b"longer", ""),
+        "b": (b"evil", ""),
+        "c": (b"evil", "time"),
+        "d": (b"evil", "time etag"),
+    }
+    for key in (*attacks, "sound"):
+        backup.put(key)
+    options = {"time": {"time": time_of(backup, "sound")}, "history": {"history": True}}.get(
+        mode, {}
+    )
+    for key, attack in attacks.items():
+        overwrite(backup, key, *attack)
+    assert "Came back: 3 keys" in backup.step("retrieve", path=NAME, **options)
+    assert "Came back: 1 keys" in backup.step("retrieve", path=NAME, read="/", **options)
+    assert set(served(backup).values()) == {b"good"}
+    arrive(backup)
+    assert "Nothing has to come back" in backup.step("retrieve", path=NAME, read="/", **options)
+
+
+def erase(backup: Backup, prefix: str) -> None:
+    listed = backup.cluster.get(1, BUCKET, versions="", prefix=prefix)
+    must(backup.cluster.delete_all(1, BUCKET, [*zip(listed.all("Key"), listed.all("VersionId"))]))
+
+
+def test_erased_keys_come_back_only_for_a_named_path(backup: Backup) -> None:
+    for key in ("erased/a", "erased/a", "erased/again", "kept"):
+        backup.put(key, key.encode())
+    before, time = backup.state(), time_of(backup, "kept")
+    erase(backup, "erased/")
+    again = backup.put("erased/again", b"new")
+    assert re.search(
+        f"are complete.*1 keys were erased.*{NAME}/erased/a\\.", backup.step("compare")
+    )
+    renew(backup)
+    said = backup.step("retrieve", path="/", history=True)
+    assert re.search(
+        f"1 keys .{NAME}/erased/a. were erased.*minio_retrieve_path={NAME} for 1", said
+    )
+    assert f"1 versions of {NAME} are older than an erasure" in said
+    assert version_ids(backup.cluster, BUCKET) == [again, before[-1]["VersionId"]]
+
+    assert "Came back: 1 keys" in backup.step("retrieve", path=NAME)
+    assert backup.state()[0] == before[0]
+    assert backup.site.get(1, f"{BUCKET}/erased/a").version == before[0]["VersionId"]
+    assert "are complete" in backup.step("compare")
+    erase(backup, "erased/")
+    assert "Came back: 2 keys" in backup.step("retrieve", path="/", time=time)
+    assert served(backup) == {key: key.encode() for key in ("erased/a", "erased/again", "kept")}
+
+
+@nightly
+@pytest.mark.parametrize("site", ["was down", "is of 2.0.0"])
+def test_erased_key_comes_back_and_stays_on_a_backup_site_that(backup: Backup, site: str) -> None:
+    version = backup.put("key")
+    backup.site.stop(1) if site == "was down" else backup.site.restart(released("2.0.0"))
+    erase(backup, "key")
+    if site == "was down":
+        backup.site.start(1)
+    until(
+        "the erasure",
+        lambda: arrive(backup) or backup.site.get(1, f"{BUCKET}/key").status == 404,
+        90,
+    )
+    assert "stay erased" in backup.step("retrieve", path="/")
+    assert "Came back: 1 keys" in backup.step("retrieve", path=f"{NAME}/key")
+    assert served(backup) == {"key": b"good"} and version in version_ids(backup.cluster, BUCKET)
+    until("the copy", lambda: backup.site.get(1, f"{BUCKET}/key").body == b"good", 90)
+
+
+@nightly
+def test_lost_key_that_was_passed_on_as_deleted_does_not_come_back(backup: Backup) -> None:
+    backup.put("key")
+    renew(backup)
     for check, words in ((True, "1 repairs would be"), (False, "1 repairs were")):
         assert words in backup.step("repair", check, undone=f"{NAME}/key")
     until("the delete", lambda: backup.site.get(1, f"{BUCKET}/key").status == 404)
     assert "Nothing has to come back" in backup.step("retrieve", path=NAME)
+
+
+@nightly
+def test_hiding_spares_what_has_no_history_and_takes_sse_c(backup: Backup) -> None:
+    backup.configure(versioning_excluded_prefixes=["tmp/"])
+    backup.put("old")
+    time, s3 = time_of(backup, "old"), backup.cluster.s3()
+    s3.put_object(Bucket=NAME, Key="new/note", Body=b"pay", **SSE_C)
+    for key in ("tmp/file", "new/"):
+        s3.put_object(Bucket=NAME, Key=key)
+    asked = {"time": time, "hide_newer": True}
+    assert (
+        "tmp/file: its prefix is excluded"
+        in backup.result("retrieve", True, path=NAME, **asked)["msg"]
+    )
+    assert "Hidden: 1 keys" in backup.step("retrieve", path=f"{NAME}/new/", **asked)
+    assert backup.cluster.list(1, BUCKET).all("Key") == ["new/", "old", "tmp/file"]
+    assert "Nothing has to come back" in backup.step("rewind", path=NAME, prefix="ne", **asked)

@@ -71,10 +71,44 @@ def test_restore_leaves_what_clients_do_meanwhile(backup: Backup, monkeypatch, m
 
     after_the_plan(monkeypatch, clients)
     said = backup.step("retrieve", path=NAME, history=mode == "history", **options)
-    assert "changed by clients meanwhile" in said and "failed" not in said
+    assert "5 keys were changed by clients meanwhile" in said and "failed" not in said
+    assert ("To include them" if mode == "time" else "To keep those changes") in said
     assert served(backup) == {"alone": b"good", "put": b"newer"}
     assert (ids["put"] in version_ids(cluster, BUCKET)) == (mode in ("history", "time"))
     assert not list(cluster.directory.glob("*/.minio.sys/retrievals/deletes/*"))
+    if mode == "served":  # A named path would return the keys that were erased meanwhile.
+        assert not backup.result("retrieve", path="/").get("failed")
+
+
+@nightly
+def test_deletes_during_the_lease_of_a_dead_run_do_not_bind_the_next(backup, monkeypatch) -> None:
+    version = backup.put("key")
+    lease = retrieve_job.Run._lease
+    with monkeypatch.context() as patch:
+        patch.setattr(
+            retrieve_job.Run, "_lease", lambda run, method: method == "POST" and lease(run, method)
+        )
+        backup.step("retrieve", path=NAME)
+    must(backup.cluster.delete(1, f"{BUCKET}/key", versionId=version))
+    assert list(backup.cluster.directory.glob("*/.minio.sys/retrievals/deletes/*"))
+    assert not backup.result("retrieve", path=NAME).get("failed")
+    assert version_ids(backup.cluster, BUCKET) == [version]
+
+
+@pytest.mark.parametrize("change", ["overwritten", pytest.param("created", marks=nightly)])
+def test_key_outside_the_copies_that_is_not_as_asked_fails_the_run(backup, monkeypatch, change):
+    for key in ("overwritten", "restored"):
+        backup.put(key)
+    time = time_of(backup, "restored")
+    backup.put("restored", b"bad")
+    after_the_plan(monkeypatch, lambda: backup.put(change, b"evil"))
+    asked = {"path": NAME, "time": time, "hide_newer": True}
+    assert (
+        f"as the clients left them: {NAME}/{change}. To"
+        in backup.result("retrieve", **asked)["msg"]
+    )
+    assert "are as planned" in backup.step("retrieve", **asked)
+    assert served(backup) == {"overwritten": b"good", "restored": b"good"}
 
 
 @nightly

@@ -289,7 +289,7 @@ def test_commands_of_the_guide_restore_a_bucket_and_its_replica(
             {"minio_server": {"hosts": {"node": {**api(server), "ansible_connection": "local"}}}}
         )
     )
-    guide = (ROOT / "docs/backup.md").read_text()
+    guide = (ROOT / "docs/restore.md").read_text()
     commands = re.findall(r"^ +ansible-playbook (playbooks/rewind.yml .*)", guide, re.MULTILINE)
     for command, expected in zip(commands, (bucket.state(), good), strict=True):
         filled = command.replace("inventories/prod", str(inventory)).replace(
@@ -357,6 +357,26 @@ def test_unset_shell_variable_does_not_rewind_the_bucket(server: Server, name: s
     done = play(server, "rewind", "-e", given)
     assert done.returncode != 0 and f"minio_rewind_{name} is empty" in done.stdout
     assert bucket.state() == before
+
+
+@pytest.mark.nightly
+def test_playbooks_refuse_each_others_variables_and_mask_no_value(server: Server) -> None:
+    bucket = Versioned(server)
+    bucket.put("report")
+    rewind = f"minio_rewind_bucket={bucket.name} minio_rewind_time={moment()}"
+    bucket.put("report", b"newer")
+    before = bucket.state()
+    for playbook, foreign in (
+        ("rewind", "minio_retrieve_path"),
+        ("retrieve", "minio_rewind_bucket"),
+    ):
+        done = play(server, playbook, "-e", f"{rewind} minio_retrieve_path={bucket.name}/a/")
+        assert done.returncode and f"does not take {foreign}" in " ".join(done.stdout.split())
+    assert bucket.state() == before
+    entry = {"name": bucket.name, "lifecycle": [{"id": "old", "noncurrent_expire_days": 2}]}
+    manifest = json.dumps({"minio_configure_manifest": {"buckets": [entry]}})
+    done = play(server, "rewind", "-e", rewind, "-e", manifest)
+    assert f"Plan for {bucket.name}: 1 keys" in done.stdout and "REDACTED" not in done.stdout
 
 
 def test_wrong_year_is_refused_and_one_key_keeps_its_headers(

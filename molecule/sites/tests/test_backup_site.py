@@ -1,8 +1,7 @@
-"""The commands of docs/backup.md and of the drill, from the installed archive. These tests must run in file order."""
+"""The commands of docs/backup.md and docs/restore.md, from the installed archive. These tests must run in file order."""
 
 from __future__ import annotations
 
-import base64
 import json
 import os
 import re
@@ -17,14 +16,14 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import deri
 from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import private_ca
 from tests.support import ROOT
 from tests.support.collection.credentials import MASTER
+from tests.support.emergencies import section
 from tests.support.endpoint import Endpoint
 from tests.support.scenario.hosts import LAB, ssh
 from tests.support.waiting import eventually
 from tests.support.webhook import Receiver
 
 pytestmark = pytest.mark.short
-SETTINGS_GUIDE, GUIDE = (ROOT / "docs/backup.md").read_text().split("\n## Back up objects\n")
-GUIDE = GUIDE.partition("\n## ")[0]
+GUIDE, RESTORES = ((ROOT / f"docs/{page}.md").read_text() for page in ("backup", "restore"))
 
 
 def commands(page: str) -> list[str]:
@@ -33,19 +32,11 @@ def commands(page: str) -> list[str]:
     return [re.sub(r"playbooks/(\w+).yml", r"oracle1.minio.\1", line) for line in lines]
 
 
-INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, UNDO, RETRIEVE = commands(GUIDE)
-EMERGENCIES = (ROOT / "docs/emergencies.md").read_text()
-RECOVER = commands(
-    EMERGENCIES.split("## The cluster is lost")[1].split("\n## ")[0].replace("\\\n", "")
-)
-(GO_BACK,) = commands(
-    EMERGENCIES.split("## A file was deleted or overwritten")[1].split("\n## ")[0]
-)
-BACK_UP = commands(SETTINGS_GUIDE)[0]
-COPY, MARK, DEPLOY, RESTORE, CONFIGURE, FILL, CHECK = (
-    line for line in commands(SETTINGS_GUIDE) if "inventories/drill" in line
-)
-(RULE,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
+INSTALL, CREDENTIALS, COPY_CA, APPLY, COMPARE, READ_ALL, REPAIR, UNDO = commands(GUIDE)
+RECOVER, COPY, MARK, DRILL, CHECK, RETRIEVE, _PLAN, _REWIND = commands(RESTORES)
+(GO_BACK,) = commands(section("A file was deleted or overwritten"))
+CONFIGURE, BACK_UP = (APPLY.replace(".site ", f".{name} ") for name in ("configure", "backup"))
+(SETTING,) = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
 (CONFIG,) = re.findall(
     r"```ini\n(\[defaults.*?)```", (ROOT / "docs/getting_started.md").read_text(), re.DOTALL
 )
@@ -131,13 +122,15 @@ def test_backup_site_receives_old_and_new_objects(folder, s3):
     variables = folder / "inventories/prod/group_vars/all"
     with (variables / "vault.yml").open("a") as vault:
         vault.write(f"vault_backup_secret_key: {secret}\n")
-    (variables / "backup.yml").write_text(
-        textwrap.dedent(RULE).replace("198.51.100.11", LAB["backup1"]["ansible_host"])
-    )
+    with (variables / "main.yml").open("a") as main:
+        main.write(
+            textwrap.dedent(SETTING).replace("198.51.100.11", LAB["backup1"]["ansible_host"])
+        )
     run(folder, APPLY)
     s3.put_object(**REPORT, Body=os.urandom(1 << 20))
     output = run(folder, COMPARE)
-    assert "2 versions" in output and len(output.splitlines()) < 40
+    assert "2 versions" in output and "newest backup of the settings" in output
+    assert len(output.splitlines()) < 40
 
 
 def test_damaged_copy_is_found_and_repaired(folder):
@@ -160,30 +153,30 @@ def webhook(folder):
     (folder / "inventories/prod/group_vars/all/events.yml").write_text(
         json.dumps({"minio_configure_manifest_events": manifest})
     )
-    run(folder, CONFIGURE.replace("/drill", "/prod") + " -e minio_server_allow_outage=true")
+    run(folder, f"{CONFIGURE} -e minio_server_allow_outage=true")
     return receiver
 
 
 def test_drill_restores_a_test_cluster_and_leaves_the_backup_alone(folder, s3, webhook):
     run(folder, BACK_UP)
-    archive = re.search(r"archive=(\S+)", RESTORE)[1]
-    encoded = ssh(
-        "minio1", "sh", "-c", "base64 $(ls /var/backups/minio/cluster-*.tar.cms | tail -1)"
-    )
-    (folder / archive).write_bytes(base64.b64decode(encoded.stdout))
     run(folder, COPY)
+    # The mark is forgotten, then the host's address, and then the API's.
+    (address := folder / "inventories/drill/host_vars/minio1.yml").write_text(
+        json.dumps(LAB["drill1"])
+    )
+    assert "the cluster still runs" in run(folder, DRILL, passes=False)
     run(folder, MARK)
-    # The host's address is forgotten, and then the API's.
-    destroy = DEPLOY.replace("deploy", "destroy") + " -e minio_destroy_confirm=oracle1"
-    for line in (DEPLOY, DEPLOY.replace("deploy", "stop"), destroy):
+    address.write_text(json.dumps(LAB["minio1"]))
+    stop = DRILL.replace(".recover ", ".stop ")
+    destroy = DRILL.replace(".recover ", ".destroy ") + " -e minio_destroy_confirm=oracle1"
+    for line in (DRILL, stop, destroy):
         assert "no drill has installed uses minio1" in run(folder, line, passes=False)
-    (folder / "inventories/drill/host_vars/minio1.yml").write_text(json.dumps(LAB["drill1"]))
-    run(folder, DEPLOY)
+    address.write_text(json.dumps(LAB["drill1"]))
+    assert "Came back: 1 keys" in run(folder, DRILL)
     real = json.dumps({"minio_api_endpoint": [f"https://{LAB['minio1']['ansible_host']}:9000"]})
-    assert "is no test cluster" in run(folder, f"{CONFIGURE} -e '{real}'", passes=False)
-    assert "a drill uses minio1" in run(folder, f"{RESTORE} -e minio_drill=false", passes=False)
-    for line in (RESTORE, CONFIGURE, FILL):
-        run(folder, line)
+    configure = CONFIGURE.replace("/prod", "/drill")
+    assert "is no test cluster" in run(folder, f"{configure} -e '{real}'", passes=False)
+    assert "a drill uses minio1" in run(folder, f"{configure} -e minio_drill=false", passes=False)
     assert "has 1 keys as the backup serves them" in run(folder, CHECK)
     drill = client(folder, "drill1")
     assert versions(drill) == versions(s3)[:1]
@@ -217,13 +210,38 @@ def test_overwritten_object_comes_back(folder, s3):
 
 
 def test_lost_cluster_comes_back(folder, s3, webhook):
-    before = versions(s3)
+    """The account and one bucket are outside the manifest. The other is newer than the last backup."""
+
+    def add_bucket(name: str) -> None:
+        s3.create_bucket(Bucket=name)
+        s3.put_bucket_versioning(Bucket=name, VersioningConfiguration={"Status": "Enabled"})
+        s3.put_object(Bucket=name, Key="key", Body=name.encode())
+
+    def mc(*words: str) -> str:
+        done = ssh("minio1", "/usr/local/bin/mc", *words)
+        assert not done.returncode, done.stderr
+        return done.stdout
+
+    add_bucket("unlisted")
+    mc("admin", "user", "add", "oracle1", "by-hand", "a-secret-by-hand")
+    run(folder, BACK_UP)
+    add_bucket("latest")
+    run(folder, CONFIGURE)
+    assert "are complete" in run(folder, COMPARE)
+    before, users = versions(s3), sorted(mc("admin", "user", "ls", "oracle1").splitlines())
+    assert "is not new" in run(folder, RECOVER, passes=False)
     run(
         folder,
         "ansible-playbook oracle1.minio.destroy -i inventories/prod -e minio_destroy_confirm=oracle1 -e minio_server_destroy_data=true",
     )
-    for line in RECOVER:
-        run(folder, line)
+    said = " ".join(run(folder, RECOVER).split())
+    assert "Came back: 3 keys" in said and "no replica: oracle1-cache, oracle1-documents" in said
+    assert versions(s3) == before[:1]
+    assert sorted(mc("admin", "user", "ls", "oracle1").splitlines()) == users
+    for name in ("unlisted", "latest"):
+        assert s3.get_object(Bucket=name, Key="key")["Body"].read() == name.encode()
+    run(folder, f"{RECOVER} -e minio_retrieve_history=true")
     assert versions(s3) == before
     s3.put_object(Bucket=REPORT["Bucket"], Key="later", Body=b"later")
     assert eventually(lambda: f"/{REPORT['Bucket']}/later" in webhook.objects())
+    assert "are complete" in run(folder, COMPARE)

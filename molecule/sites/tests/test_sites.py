@@ -285,7 +285,7 @@ def test_bucket_is_restored_to_an_earlier_time(sites):
     time.sleep(1)
     berlin.s3().put_object(**BACKUPS, Key="old", Body=b"evil")
     commands = re.findall(
-        "rewind.yml -i inventories/prod (.*)", (ROOT / "docs/backup.md").read_text()
+        "rewind.yml -i inventories/prod (.*)", (ROOT / "docs/restore.md").read_text()
     )
     for arguments, body in zip(commands, (b"evil", b"old"), strict=True):
         berlin.play("rewind", *re.sub(r"(?<=time=)\S+", then, arguments).split())

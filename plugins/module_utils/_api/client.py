@@ -409,7 +409,7 @@ class Client:
             raise NotPossible(
                 f"minio_drill is true, but {endpoint.written} is no test cluster that a drill has "
                 "installed, so nothing was sent to it. Remove the real cluster's address from "
-                "minio_api_endpoint and the hosts (docs/backup.md#practise-on-a-test-cluster)"
+                "minio_api_endpoint and the hosts (docs/restore.md#practise-on-a-test-cluster)"
             )
         self._marked.add(endpoint.written)
 

@@ -34,7 +34,7 @@ from .._resources.given import Given
 from .._resources.iam import IDENTITIES
 from .._resources.policy import POLICY
 from .._resources.rotation import rotating
-from . import grants
+from . import backup_site, grants
 from .denials import Denials
 from .derived import Derived
 from .directory import guard_switch, postpone, translate
@@ -340,6 +340,7 @@ def options() -> dict[str, dict[str, Any]]:
         "derive_secrets": {"type": "bool", "default": False, "no_log": False},
         "derived": {"type": "json", "no_log": True},
         "review": {"type": "dict", "options": REVIEW},
+        "backup_site": {"type": "dict", "options": backup_site.OPTIONS},
         "secrets_dir": {"type": "path", "no_log": False},
         "concurrency": {"type": "int", "default": 8},
         "observe": {"type": "str", "choices": ["auto", "bulk", "single"], "default": "auto"},
@@ -371,9 +372,13 @@ def run() -> None:
         desired = _desired(params)
         warn_of_values(module, desired)
         pruning.check(desired, params["session_token"])
+        given = params.pop("backup_site")
+        site = None if given is None or params["drill"] else backup_site.BackupSite(**given)
+        if review and site:
+            review.backup_site = site
         try:
             client = connect(module, connections=16)
-            if desired or pruning.kinds or audits or review:
+            if desired or pruning.kinds or audits or review or site is not None:
                 client.probe()
         except Unreachable as problem:
             if not (module.check_mode and params["assume_empty_if_unreachable"]):
@@ -383,6 +388,8 @@ def run() -> None:
             outcomes = assume_empty(desired)
         else:
             warn_of_server(module, client, desired)
+            manifest, rules = params["manifest"], partial(_apply_rules, client, params)
+            removed = [] if site is None else site.remove_rules(client, manifest, rules)
             outcomes, source = reconcile(
                 client,
                 desired,
@@ -399,6 +406,9 @@ def run() -> None:
                 everything = survey(client, (), params["observe"], PRUNABLE)
                 looked = Unlisted(everything, outcomes, foreign, spoofed(everything, foreign))
                 unlisted = [one.described() for one in looked.findings()]
+            outcomes += removed + (
+                site.add_rules(client, manifest, outcomes, rules) if site else []
+            )
         for warning in _unknown_buckets(params["manifest"], source, outcomes):
             module.warn(warning)
     except Problem as problem:
@@ -438,6 +448,11 @@ def run() -> None:
             "new CA certificate, which credentials.yml writes."
         )
     module.exit_json(**result)
+
+
+def _apply_rules(client: Client, params: Mapping[str, Any], wanted: list[Wanted]) -> list[Outcome]:
+    how, concurrency = params["observe"], params["concurrency"]
+    return reconcile(client, wanted, how, client.is_read_only, concurrency, Progress(None))[0]
 
 
 def _desired(params: dict[str, Any]) -> list[Wanted]:

@@ -20,6 +20,7 @@ from .._resources.identity import LDAP, OPENID
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.site_replication import SITE_REPLICATION
 from .._resources.tier import TIER
+from .backup_site import BackupSite
 from .sites import Site
 from .unlisted import ALIAS, Command, Finding
 
@@ -60,9 +61,13 @@ def other_owners(outcomes: Sequence[Outcome]) -> Iterator[Finding]:
 
 
 def rules(
-    source: Source, outcomes: Sequence[Outcome], sites: Sequence[Site], shared: bool
+    source: Source,
+    outcomes: Sequence[Outcome],
+    sites: Sequence[Site],
+    shared: bool,
+    backup: BackupSite,
 ) -> Iterator[Finding]:
-    """Find the buckets with rules that neither the manifest nor a link to a site has made.
+    """Find the buckets with rules that neither the inventory nor a link to a site has made.
 
     shared: also the expiry rules that the sites replicate.
     """
@@ -81,6 +86,8 @@ def rules(
             known = {*links, *(rule["id"] for rule in own)} - {""}
             held = there.get(option) or ()
             extra = [rule for rule in held if rule["id"] not in known and rule not in own]
+            if option == "replication":
+                extra = [rule for rule in extra if not backup.has_made(name, rule)]
             if option == "lifecycle" and skips_expiry:
                 extra = [rule for rule in extra if any(map(rule.get, _TIERS))]
             if extra:

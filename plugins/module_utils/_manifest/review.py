@@ -28,6 +28,7 @@ from .._resources.rotation import is_replaced
 from .._resources.service_account import SERVICE_ACCOUNT
 from .._resources.user import USER
 from . import leftovers, sites
+from .backup_site import BackupSite
 from .derived import Derived
 from .encryption import encrypt_settings
 from .powers import EVERYTHING, PUBLIC, scopes
@@ -65,6 +66,7 @@ class Review:
     root_password: str = field(repr=False)
     encryption: str
     own: Mapping[str, str] = field(repr=False)
+    backup_site: BackupSite = field(default_factory=BackupSite, init=False)
     findings: list[Finding] = field(default_factory=list, init=False)
     root: Root = field(init=False)
     _name: str = field(default="", init=False)
@@ -187,7 +189,8 @@ class Review:
             yield from (one for one in found if (one.kind, one.name) not in spared)
             yield from leftovers.other_secrets(source, outcomes)
             yield from leftovers.other_owners(outcomes)
-            yield from leftovers.rules(source, outcomes, linked, EVERYTHING in self._open)
+            shared = EVERYTHING in self._open
+            yield from leftovers.rules(source, outcomes, linked, shared, self.backup_site)
             yield from leftovers.settings(source, outcomes)
         if EVERYTHING in self._open:
             yield from leftovers.links(outcomes, linked)

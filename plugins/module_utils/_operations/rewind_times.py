@@ -11,10 +11,11 @@ import os
 import re
 import zoneinfo
 from datetime import datetime, timedelta, timezone
+from email.utils import parsedate_to_datetime
 from pathlib import Path
 
 from .._api.errors import NotPossible
-from .versions import Bucket
+from .versions import Bucket, Version, served
 
 FOLDER = "~/.cache/oracle1.minio/rewind"
 _TIME = re.compile(
@@ -53,6 +54,28 @@ def _offsets(zone: str, local: datetime) -> set[timedelta | None]:
     places = map(zoneinfo.ZoneInfo, zoneinfo.available_timezones())
     times = [local.replace(tzinfo=place, fold=fold) for place in places for fold in (0, 1)]
     return {time.utcoffset() for time in times if time.tzname() == zone}
+
+
+def check_time(bucket: Bucket, when: datetime | None) -> None:
+    """Fail unless the bucket has versioning, and any time is in the server's past."""
+    if bucket.versioning.findtext("Status") != "Enabled":
+        raise NotPossible(
+            "versioning is not enabled, so what was overwritten or deleted without it is gone, "
+            "and a restore would overwrite objects. Set versioning: enabled"
+        )
+    now = parsedate_to_datetime(bucket.client.s3("HEAD", bucket.name).headers["Date"])
+    # The header has whole seconds.
+    if when and when > now + timedelta(seconds=1):
+        raise NotPossible(
+            f"time {when.isoformat()} is in the future: the server has {now.isoformat()}. "
+            "Check the time zone"
+        )
+
+
+def existed(history: list[Version], time: str) -> bool:
+    """Whether a key could be read at that time, or it is a version's time, as in an undo."""
+    then = [item for item in history if item.modified <= time and item.key[-1] != "/"]
+    return bool(served(then)) or any(item.modified == time for item in history)
 
 
 class Undo:

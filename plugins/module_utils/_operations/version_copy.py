@@ -28,8 +28,12 @@ METADATA = (
     "expires",
 )
 ENCRYPTION = "x-amz-server-side-encryption"
+VERSION = "x-amz-version-id"
 # A version may have lost the tags that a policy demands of its upload.
 RETAGGED = "x-minio-source-retagged"
+# Seconds to wait for one copy request. The server sends nothing until it is done.
+COPY_TIMEOUT = 900
+SSE_C = "not readable; with SSE-C, copy it with a client that has the key"
 LOCAL_CLASSES = ("STANDARD", "REDUCED_REDUNDANCY")
 
 
@@ -39,9 +43,7 @@ def head(bucket: Bucket, version: Version) -> dict[str, str]:
         headers = bucket.read("HEAD", version).headers
     except Rejected as error:
         if error.status == 400:
-            raise NotPossible(
-                "not readable; with SSE-C, copy it with a client that has the key"
-            ) from None
+            raise NotPossible(SSE_C) from None
         raise
     return {
         name.lower(): value.encode("latin-1").decode("utf-8", "replace")
@@ -53,8 +55,8 @@ def only(headers: Mapping[str, str], *prefixes: str) -> dict[str, str]:
     return {name: value for name, value in headers.items() if name.startswith(prefixes)}
 
 
-def promote(bucket: Bucket, version: Version) -> None:
-    """Add a version with the bytes, metadata, tags and encryption of this one."""
+def promote(bucket: Bucket, version: Version) -> str:
+    """Add a version with the bytes, metadata, tags and encryption of this one. Return its ID."""
     old = head(bucket, version)
     path = quote(f"/{bucket.name}/{version.key}")
     source = {"x-amz-copy-source": f"{path}?versionId={version.id}"}
@@ -66,7 +68,7 @@ def promote(bucket: Bucket, version: Version) -> None:
             headers |= {**only(old, *METADATA), "x-amz-metadata-directive": "REPLACE"}
         answer = bucket.client.object("PUT", bucket.name, version.key, None, {**headers, **source})
         answer.xml("CopyObjectResult")
-        return
+        return answer.headers.get(VERSION, "")
     if tags := bucket.tags(version):
         headers["x-amz-tagging"] = urlencode(tags, quote_via=quote)
 
@@ -74,7 +76,7 @@ def promote(bucket: Bucket, version: Version) -> None:
         return put(headers={**source, **span}).xml("CopyPartResult").findtext("ETag", "")
 
     parts = (partial(copy, span) for span in _ranges(bucket, version))
-    in_parts(bucket, version.key, {}, {**headers, **only(old, *METADATA)}, parts)
+    return in_parts(bucket, version.key, {}, {**headers, **only(old, *METADATA)}, parts)
 
 
 def in_parts(
@@ -83,8 +85,11 @@ def in_parts(
     query: Mapping[str, str],
     headers: Mapping[str, str],
     senders: Iterable[Callable[[Callable[..., Answer]], str]],
-) -> None:
-    """Run a multipart upload. Each sender gets the request for its part, and returns the ETag."""
+) -> str:
+    """Run a multipart upload, and return the version's ID.
+
+    Each sender gets the request for its part, and returns the ETag.
+    """
     send = partial(bucket.client.object, bucket=bucket.name, key=key)
     begun = send("POST", query={**query, "uploads": ""}, headers=headers)
     upload = {"uploadId": begun.xml("InitiateMultipartUploadResult").findtext("UploadId", "")}
@@ -96,7 +101,9 @@ def in_parts(
             parts += f"<Part><PartNumber>{number}</PartNumber><ETag>{etag}</ETag></Part>"
         body = f"<CompleteMultipartUpload>{parts}</CompleteMultipartUpload>".encode()
         dated = only(headers, "x-minio-source-mtime", "x-amz-replication-status")
-        send("POST", query=upload, headers=dated, body=body).xml("CompleteMultipartUploadResult")
+        answer = send("POST", query=upload, headers=dated, body=body)
+        answer.xml("CompleteMultipartUploadResult")
+        return answer.headers.get(VERSION, "")
     except Problem:
         with contextlib.suppress(Problem):
             send("DELETE", query=upload)

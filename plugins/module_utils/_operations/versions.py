@@ -60,6 +60,8 @@ class Version(NamedTuple):
     modified: str
     replication: str = ""
     labels: Labels | None = None
+    encryption: str = ""
+    storage_class: str = ""
 
 
 @dataclass
@@ -275,6 +277,8 @@ def _version(item: Element) -> Version:
         item.findtext("LastModified", ""),
         "" if metadata is None else metadata.findtext("X-Amz-Replication-Status", ""),
         None if metadata is None or item.tag == "DeleteMarker" else _labels(item, metadata),
+        "" if metadata is None else metadata.findtext("X-Amz-Server-Side-Encryption", ""),
+        "" if metadata is None else item.findtext("StorageClass", ""),
     )
 
 
@@ -328,6 +332,10 @@ class Tally:
 
     def __str__(self) -> str:
         return some(self.names, self.count)
+
+    def close(self) -> list[str]:
+        """Return the names, as a KeyList does."""
+        return self.names
 
 
 def some(names: list[str], total: int, shown: int = SHOWN) -> str:

@@ -25,6 +25,11 @@ REMEDIES = {
     "weaker mode, so update that site first",
     "null": "a replica keeps its first null version of a key, so copy such an object onto itself, "
     "and delete its null version",
+    **dict.fromkeys(
+        ("size", "content"),
+        "a client has overwritten such a version under its ID. retrieve.yml for that key makes "
+        "the replica's content current; then delete the overwritten version on this cluster",
+    ),
     "unreadable": "retrieve.yml replaces a key that this cluster cannot read",
 }
 

@@ -17,8 +17,7 @@ from typing import NamedTuple
 
 from .._api.errors import Rejected, about
 from .._engine.progress import Lines
-from .._operations.rewind import COPY_TIMEOUT
-from .._operations.version_copy import promote
+from .._operations.version_copy import COPY_TIMEOUT, promote
 from .._operations.versions import Bucket, Version, concurrently, joined, served, side_by_side
 from .._resources.bucket.replication import RETURN, targets
 

@@ -20,18 +20,19 @@ from urllib.parse import urlsplit
 
 from .._api.client import Client, is_drill
 from .._api.errors import NotPossible, Problem, Rejected, Unreachable
+from .._manifest.backup_site import RECORDS
 from .._operations.resync import rules_for
 from .._operations.versions import Bucket
 from .sites import Manifest, info, present, reach, same_server
 
-RECORDS = "oracle1-sources"
 # The steps that a drill may run, and those that record the cluster as the source.
-IN_A_DRILL = ("claim", "compare", "retrieve")
+IN_A_DRILL = ("claim", "compare", "retrieve", "rewind", "survey", "settings", "loaded", "recover")
 RECORDING = ("claim", "rebuild", "failback")
 # These have an administrator of the other site, and expect a primary that has lost everything.
 RECOVERING = ("failover", "locate", "rebuild", "failback")
 # The keys of a target in which a version of this cluster is looked for.
 SAMPLE = 20
+WRONG_KEY = ("SignatureDoesNotMatch", "InvalidAccessKeyId")
 FORMER = (
     "A former source that still runs keeps writing into this backup. Stop it, or rotate the key of "
     "the replication account on that site."
@@ -66,6 +67,9 @@ def check(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> list
         )
     if client.connection.drill and action == "claim":
         return []  # It gets no rules.
+    is_local = action in ("retrieve", "rewind") and not params["use_replicas"]
+    if action in ("survey", "settings") or is_local:
+        return []  # No target is used.
     try:
         return Claim(client, params).run(manifest)
     except Unreachable:
@@ -78,6 +82,7 @@ class Claim:
     def __init__(self, client: Client, params: Mapping[str, Any]) -> None:
         self._client, self._params, self._action = client, params, params["action"]
         self._silent: dict[str, Problem] = {}
+        self._hurried = client.like(timeout=5, retries=1)
 
     def run(self, manifest: Manifest) -> list[str]:
         due = []
@@ -111,7 +116,7 @@ class Claim:
         for (name, url, there), account in found.items():
             if self._action in RECOVERING:
                 account = standby if same_server(url, standby["endpoint"] or "") else {}
-            if self._action == "retrieve" and path not in ("", name):
+            if self._action in ("retrieve", "rewind") and path not in ("", name):
                 continue
             if account.get("access_key") and account.get("secret_key"):
                 yield Target(name, url, there, account)
@@ -120,11 +125,11 @@ class Claim:
         """Return the site, and its record: empty if there is none, None if it can hold none."""
         if target.url in self._silent:
             raise self._silent[target.url]
-        site = reach(self._client.like(timeout=5, retries=1), target.account, self._params)
+        site = reach(self._hurried, target.account, self._params)
         try:
             record = site.object("GET", RECORDS, target.there).json()
         except Rejected as error:
-            if error.status >= 429:
+            if error.status >= 429 or error.code in WRONG_KEY and self._is_backup_site(target):
                 raise
             return site, {} if error.code == "NoSuchKey" else None
         return site, record if isinstance(record, dict) else {}
@@ -185,9 +190,24 @@ class Claim:
             rules_for(ours, f"{place}/{target.there}")
         )
 
+    def _is_backup_site(self, target: Target) -> bool:
+        return same_server(target.url, self._params["backup_site"]["endpoint"] or "")
+
     def _unchecked(self, target: Target, problem: Problem) -> None:
-        if not self._is_excused(target):
-            raise self._refusal(target, f"may be the backup of another cluster ({problem})")
+        if isinstance(problem, Rejected) and problem.code in WRONG_KEY:
+            raise NotPossible(
+                f"{target.url} does not accept the key of {target.account['access_key']}. Nothing "
+                "was changed. Correct minio_backup_site.secret_key"
+            )
+        if self._is_excused(target):
+            return
+        if self._is_backup_site(target):
+            raise NotPossible(
+                f"minio_backup_site cannot be used, so {target.name} gets no backup: {problem}. "
+                "Nothing was changed. Start that site, correct the setting, or add the bucket to "
+                "minio_backup_site.exclude"
+            )
+        raise self._refusal(target, f"may be the backup of another cluster ({problem})")
 
     def _judge_objects(self, target: Target, theirs: Bucket) -> None:
         """A new rule needs an empty target, or one that has a version of this cluster."""

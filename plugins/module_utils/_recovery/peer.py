@@ -118,6 +118,9 @@ class Peer:
     def settle(self) -> None:
         """See `disputed`."""
 
+    def check_return(self) -> None:
+        """The link gives both sites the same buckets."""
+
     def check_accounts(self) -> None:
         """The standby serves the same accounts already."""
 

@@ -16,6 +16,7 @@ from typing import Any
 from urllib.parse import parse_qsl
 
 from .._api.errors import Problem, Rejected
+from .._common.basics import size
 from .._engine.progress import Lines
 from .._operations.compare import Difference
 from .._operations.reading import (
@@ -29,8 +30,11 @@ from .._operations.reading import (
     impatient,
 )
 from .._operations.versions import LISTED, Bucket, Labels, Tally, Version, served
+from .._resources.bucket.facets import read_quota
 from .audit import Replicated
 from .conflicts import Copies
+from .erasures import is_erased
+from .obstacles import Obstacles
 from .replicas import is_key
 
 LOST_METADATA = Fault(Cause.DATA, "its metadata is damaged")
@@ -55,13 +59,14 @@ class Findings:
 
     unversioned: Tally = field(default_factory=Tally)
     unreadable: dict[Cause, Tally] = field(default_factory=lambda: defaultdict(Tally))
+    beyond_repair: Tally = field(default_factory=Tally)
     # These do not fail a comparison, but the replica is not complete.
     outlived: Tally = field(default_factory=Tally)
     archived: Tally = field(default_factory=Tally)
-    beyond_repair: Tally = field(default_factory=Tally)
     left_out: Tally = field(default_factory=Tally)
     # The replica has more than the cluster.
     extra: Tally = field(default_factory=Tally)
+    erased: Tally = field(default_factory=Tally)
     folders: Tally = field(default_factory=Tally)
     expired: Tally = field(default_factory=Tally)
     tried: int = 0
@@ -97,6 +102,8 @@ class Restorable(Replicated):
         # The versions of keys whose metadata the replica cannot read.
         self._unlisted: dict[str, list[Version]] = {}
         self._probes = itertools.count()
+        # What a restore of the lost cluster would have to store.
+        self._obstacles, self._bytes = Obstacles(self.source), 0
 
     def _name(self, version: Version) -> str:
         return f"{self.source.name}/{version.key}"
@@ -107,8 +114,25 @@ class Restorable(Replicated):
             tally = found.folders if newest.key.endswith("/") and not newest.size else found.extra
             tally = found.expired if self._our_expiry.hides(newest, self.target) else tally
             tally.add(self._name(newest))
+        if not served(ours) and is_erased(theirs):
+            self._findings.erased.add(self._name(theirs[0]))
+        self._obstacles.add_locks(theirs)
+        if served(theirs) and (served(ours) or not self._our_expiry.hides(theirs[0], self.target)):
+            self._obstacles.add_write(theirs[0])
+            self._bytes += theirs[0].size
         differs = super().is_suspect(ours, theirs)
         return differs or [item.labels for item in ours] != [item.labels for item in theirs]
+
+    def obstacles(self) -> Iterator[str]:
+        """After the comparison, say what would stop a restore."""
+        name, stored = self.source.name, read_quota(self.source.client, self.source.name)
+        quota = stored.get("size") or stored.get("quota")
+        if quota and self._bytes > quota:
+            yield (
+                f"The replica of {name} serves {size(self._bytes)}, which exceeds the bucket's "
+                f"quota of {size(quota)}: raise the quota"
+            )
+        yield from self._obstacles.found()
 
     def _properties(self, version: Version, copy: Version) -> Iterator[tuple[str, Any, Any]]:
         yield from super()._properties(version, copy)

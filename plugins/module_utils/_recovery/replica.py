@@ -10,10 +10,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible
+from .._api.errors import NotPossible, Problem
 from .._engine.model import Wanted
-from .._operations.versions import Bucket, served
-from .._resources.bucket import replication
+from .._operations.versions import Bucket, served, some
+from .._resources.bucket import rebuilt, replication
 from .._resources.bucket.replication import RETURN
 from .._resources.group import GROUP
 from .._resources.iam import IDENTITIES
@@ -24,6 +24,7 @@ from .sites import Manifest, Sites, answers, buckets, desired, filled, present, 
 
 # An empty group on the primary, from the first copy into its empty buckets until it is complete.
 REFILL = "oracle1-refill"
+FROM_BACKUP = "To bring a cluster back from a backup site, run recover.yml (docs/restore.md)"
 
 
 def _beside_others(bucket: str, rule: Mapping[str, Any]) -> dict[str, Any]:
@@ -53,7 +54,8 @@ class Replica:
             known = ", ".join(sorted({target["endpoint"] for _name, target in targets}))
             raise NotPossible(
                 f"minio_standby.endpoint is {url}, but no bucket of the manifest replicates to it; "
-                f"use the endpoint of a replication target ({known or 'there is none'})"
+                f"use the endpoint of a replication target ({known or 'there is none'}). "
+                f"{FROM_BACKUP}"
             )
         # An empty group on the standby says that the manifest's accounts there are the primary's.
         self._mark = f"standby-for-{sites.params['cluster']}"
@@ -149,6 +151,24 @@ class Replica:
                 "site.yml with its inventory, and then resync.yml with this one"
             )
 
+    def check_return(self) -> None:
+        """Fail if the standby cannot replicate to the primary that the manifest describes."""
+        sites = self.sites
+        entries = {entry["name"]: entry for entry in sites.manifest["buckets"]}
+        unlocked = [
+            here
+            for there, here in self.buckets.items()
+            if Bucket(sites.standby, there).has_object_lock
+            and not entries[here].get("object_lock")
+            and not (sites.primary_answers and Bucket(sites.primary, here).has_object_lock)
+        ]
+        if unlocked:
+            raise NotPossible(
+                f"{sites.url} has object lock for {some(unlocked, len(unlocked))}, and the "
+                "manifest has not, so that site cannot replicate back. Nothing was changed. "
+                f"{FROM_BACKUP}. For a standby, give these buckets object_lock: true"
+            )
+
     def check_accounts(self) -> None:
         outcomes = self.sites.apply(self.sites.standby, self._accounts(), check=True)
         if not self._has_served():
@@ -176,7 +196,17 @@ class Replica:
     def copy_back(self) -> int:
         sites = self.sites
         self.settle()
-        self._open_return()
+        try:
+            self._open_return()
+        except Problem:
+            # Nothing can have been copied, so no failback is due.
+            if not any(map(self._returns, self.buckets)) and not filled(
+                sites.primary, self.buckets.values()
+            ):
+                self._close_return()
+                self._set_group(sites.primary, REFILL, "absent")
+                rebuilt.end(sites.primary)
+            raise
         sites.resync(self.buckets, self.endpoint)
         versions = sites.compare(self.buckets, ("tags", "locks"))
         self._set_group(sites.primary, REFILL, "absent")
@@ -273,9 +303,12 @@ class Replica:
             sites.await_backlog(self.buckets)
             versions = sites.compare(self.buckets)
             self._set_group(sites.standby, self._serving, "absent")
-        gone = {"state": "absent"}
+        self._close_return()
+        return versions
+
+    def _close_return(self) -> None:
+        sites, gone = self.sites, {"state": "absent"}
         rules = [_beside_others(name, {"id": RETURN, **gone}) for name in self.buckets]
         sites.apply(sites.standby, desired({"buckets": rules}))
         account = dict.fromkeys(("users", "policies"), [{"name": RETURN, **gone}])
         sites.apply(sites.primary, desired(account))
-        return versions

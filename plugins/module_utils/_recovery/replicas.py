@@ -31,7 +31,7 @@ def replicated(client: Client, manifest: Manifest) -> list[tuple[str, Mapping[st
     if not found:
         raise NotPossible(
             "this manifest replicates no bucket. Use the inventory that has the rules, or set up "
-            "a backup site (docs/backup.md#back-up-objects)"
+            "a backup site (docs/backup.md)"
         )
     return [(name, target) for (name, _place), target in found.items()]
 

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The step retrieve: plan all buckets, refuse what cannot work, and let the cluster copy.
+"""The steps retrieve and rewind: plan each bucket, let the cluster copy, and compare with the plan.
 
-It needs only the account of the replication rule, and never writes to a replica.
+They need only the account of the replication rule. An obstacle stops only its own bucket.
 """
 
 from __future__ import annotations
@@ -13,203 +13,163 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Problem, about
+from .._api.errors import NotPossible, Problem
 from .._common.basics import size
 from .._engine.progress import Lines
-from .._operations.rewind import check_time
-from .._operations.rewind_times import instant, listed_time
 from .._operations.versions import Bucket, served, some
-from .._resources.bucket.resource import BUCKET
-from .replicas import copies_of, failure, has_path, is_key, paths_of, replicated
+from .earlier import Earlier
+from .own_copies import OwnCopies
+from .replicas import failure, paths_of
 from .retrieve_bucket import Outcome, Retrieval
-from .retrieve_job import Run, room
-from .retrieve_plan import Planner, Remark, Wish
+from .retrieve_job import Run, has_job, room
+from .retrieve_key import Remark
+from .retrieve_plan import Planner
+from .retrieve_request import NEWER, Request, request_of
 from .sites import Manifest, buckets
-from .unfinished import Restore
 
-NEWER = (
-    "Add -e minio_retrieve_newer=restore if this cluster has lost those versions, or "
-    "-e minio_retrieve_newer=skip if they were removed on purpose, as by `mc undo`"
-)
-HINT = "To bring back an earlier version, add its time with -e minio_retrieve_time=TIME"
+HINT = "For an earlier version of a key, run retrieve.yml for it with -e minio_retrieve_time=TIME"
 
 
 def retrieve(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> dict[str, Any]:
-    _check_options(params)
-    chosen, errors = _sources(client, manifest, params)
-    path, outcome = params["path"].partition("/")[2], Outcome(Lines(params["progress_path"]))
-    reads = paths_of("minio_recovery_read", params["read"], chosen)
-    time = _time(client, list(chosen), params["time"])
-    record = Restore(client, params["path"], time) if time else None
-    began = record.began if record else ""
-    with Run(client) as run, contextlib.ExitStack() as stack:
-        wish, steps = Wish(time, params["history"], params["newer"], began or run.began), []
-        for name, replicas in chosen.items():
-            read = path if is_key(path) else reads.get(name)
-            step = Retrieval(Planner(Bucket(client, name), replicas, path, read, wish), outcome)
-            steps.append(stack.enter_context(contextlib.closing(step)))
-            step.plan()
+    request = request_of(client, manifest, params)
+    outcome, errors = Outcome(Lines(params["progress_path"])), request.errors
+    with contextlib.ExitStack() as stack:
+        copier: Run | OwnCopies = OwnCopies()
+        if not request.wish.time or has_job(Bucket(client, min(request.sources))):
+            copier = stack.enter_context(Run(client))
+        steps = [*_planned(client, request, copier, outcome, params["read"], stack)]
+        earlier = Earlier(steps) if request.wish.time and steps else None
         try:
-            plan = _checked(steps, outcome, params)
+            _check_path(request, steps, earlier, params["allow_empty"])
         except NotPossible as problem:
             raise NotPossible(". ".join([*errors, str(problem), "Nothing was changed"])) from None
-        if plan and not client.is_read_only:
-            if record:
-                record.begin(wish.began)
-            outcome.lines.announce(" ".join(plan))
-            for step in steps:
+        plan, due = _checked(steps, errors, isinstance(copier, Run))
+        if not client.is_read_only:
+            if any(step.has_work for step in due):
+                outcome.lines.announce(" ".join(plan))
+                if earlier:
+                    earlier.begin(outcome.lines)
+            for step in due:
                 try:
-                    step.run(run)
+                    step.run()
                 except Problem as problem:
                     errors.append(f"{step.bucket.name} is unfinished: {problem}")
-    report = [*plan, *_report(steps, outcome, client.is_read_only)]
-    if began:
-        report.append(
-            f"This continues the restore that began at {began}, so keys changed since then stay."
+    report = [*plan, *_report(request, steps, outcome, client.is_read_only)]
+    changes = [*outcome.restored.names, *outcome.hidden.names]
+    if earlier and changes:
+        report.append(f"The undo_time is {earlier.undo_time}.")
+    if not request.bucket:
+        report += _without_backup(client, request, steps)
+    if errors := [*errors, *_failures(request, outcome)]:
+        changed = bool(changes) and not client.is_read_only
+        raise failure(
+            " ".join([*report, ". ".join([*errors, _advice(request, outcome, changed)])]), changed
         )
-    if params["path"] == "/" and (others := [one for one in buckets(client) if one not in chosen]):
-        report.append(f"Left out, because they have no replica: {', '.join(others)}.")
-    if outcome.failed:
-        errors.append(f"{outcome.failed.count} have failed: {'; '.join(outcome.failed.close())}")
-    if errors:
-        again = "Remove the cause, and run retrieve.yml again"
-        if outcome.failed:
-            again += f". {HINT}"
-        raise failure(" ".join([*report, ". ".join([*errors, again])]), bool(outcome.done.keys))
-    if record and not client.is_read_only:
-        record.end()
+    if earlier and not client.is_read_only:
+        earlier.end()
     versions = sum(step.amount.versions for step in steps)
     return {
         "versions": versions if client.is_read_only else outcome.done.versions,
-        "changes": outcome.restored.names,
+        "changes": changes,
         "report": report,
+        "warnings": [*earlier.warnings()] if earlier else [],
     }
 
 
-def _check_options(params: Mapping[str, Any]) -> None:
-    if params["keep"]:
-        raise NotPossible(
-            f"minio_recovery_keep is {params['keep']!r}, but retrieve.yml does not take it. "
-            f"Remove it. If a replica has newer versions: {NEWER}"
+def _planned(
+    client: Client,
+    request: Request,
+    copier: Run | OwnCopies,
+    outcome: Outcome,
+    read: str,
+    stack: contextlib.ExitStack,
+) -> Iterator[Retrieval]:
+    reads, path = paths_of("minio_recovery_read", read, request.sources), request.path
+    for name, replicas in request.sources.items():
+        bucket, reading = Bucket(client, name), path if request.is_key else reads.get(name)
+        planner = Planner(
+            bucket, replicas, path, request.is_key, request.wish, reading, copier.is_new
         )
-    if params["newer"] not in ("", "restore", "skip"):
-        raise NotPossible(f"minio_retrieve_newer is {params['newer']!r}; give restore or skip")
-    if params["time"] and params["history"]:
-        raise NotPossible(
-            f"minio_retrieve_time is {params['time']!r}, and minio_retrieve_history is true. Give "
-            "one of them: first bring back the history, and then the state of that time"
-        )
+        step = stack.enter_context(contextlib.closing(Retrieval(planner, copier, outcome)))
+        try:
+            step.plan()
+        except Problem as problem:
+            request.errors.append(f"{name} cannot be planned: {problem}")
+        else:
+            yield step
 
 
-def _time(client: Client, names: list[str], written: str) -> str:
-    """Check the buckets, too. Return the time in the format of listings, or ""."""
-    with about("minio_retrieve_time"):
-        time = instant(written) if written else None
-    for name in names:
-        with about(f"bucket {name}"):
-            check_time(Bucket(client, name), time)
-    return listed_time(time) if time else ""
-
-
-def _sources(
-    client: Client, manifest: Manifest, params: Mapping[str, Any]
-) -> tuple[dict[str, list[Bucket]], list[str]]:
-    """Return the replicas of each bucket of the path, and why others were left out."""
-    path, existing, targets = params["path"], BUCKET.names(client), []
-    name, _slash, below = path.partition("/")
-    try:
-        targets = replicated(client, manifest)
-    except NotPossible:
-        if path == "/":  # A named bucket needs no replica.
-            raise
-    known = {bucket for bucket, _target in targets}
-    if path != "/" and name not in known | set(existing):
+def _check_path(
+    request: Request, steps: list[Retrieval], earlier: Earlier | None, allow_empty: bool
+) -> None:
+    """A path or a time that selects nothing is a slip."""
+    wish = request.wish
+    if not steps:
+        raise NotPossible("No bucket is left")
+    key = next((step.last for step in steps if step.last), None)
+    if key is None:
+        if request.playbook == "recover":
+            return
+        slash = " End a prefix with a slash." * (request.playbook != "rewind")
         raise NotPossible(
-            f"minio_retrieve_path is {path!r}; give BUCKET, BUCKET/PREFIX/, BUCKET/KEY, or / for "
-            f"all replicated buckets. The buckets are {', '.join(sorted(known | set(existing)))}"
+            f"{request.variable('path')} selects {request}, but no site has such a key.{slash} "
+            "A site does not list a key whose metadata is damaged"
         )
-    chosen: dict[str, list[Bucket]] = {
-        one: [] for one in (sorted(known) if path == "/" else [name])
-    }
-    if absent := chosen.keys() - set(existing):
-        raise NotPossible(f"the bucket {min(absent)} does not exist; run configure.yml first")
-    if name and name not in known and not params["time"] and not is_key(below):
-        raise NotPossible(
-            f"the manifest gives {name} no replica, so only its own old versions can come back. "
-            "Say of which time, with -e minio_retrieve_time=2026-01-31T13:55+01:00"
-        )
-    errors = []
-    for bucket, target in targets:
-        if bucket in chosen:
-            try:
-                replica = copies_of(client, bucket, target, params).standby
-                has_path(replica, below)
-                chosen[bucket].append(replica)
-            except Problem as problem:
-                errors.append(f"A replica of {bucket} does not answer: {problem}")
-    if params["time"] and any(one in known and not chosen[one] for one in chosen):
-        raise NotPossible(
-            f"{'. '.join(errors)}. Only it may have the version of that time, so nothing was "
-            "changed. If you cannot wait for it, rewind.yml uses this cluster's versions alone"
-        )
-    return chosen, errors
-
-
-def _checked(steps: list[Retrieval], outcome: Outcome, params: Mapping[str, Any]) -> list[str]:
-    """Return the lines of the plan. Raises if it cannot be carried out."""
-    _check_path(steps, params)
-    if outcome.disputed:
-        raise NotPossible(
-            f"{outcome.disputed.count} keys {Remark.DISPUTED.value}: "
-            f"{'; '.join(outcome.disputed.close())}. {NEWER}"
-        )
-    steps = [step for step in steps if step.amount.keys]
-    lines, obstacles, needed, pools = [], [], 0, 0
-    for step in steps:
-        name, (pools, quota, overhead) = step.bucket.name, room(step.bucket)
-        needed += step.amount.bytes + step.amount.versions * overhead
-        limit = "It has no quota" if quota is None else f"Its quota has room for {size(quota)}"
-        lines.append(f"Plan for {name}: {step.amount}. {limit}.")
-        if quota is not None and step.new_bytes > quota:
-            obstacles.append(f"That exceeds the quota of {name}: raise it, or give a smaller path")
-        if step.locked and not step.bucket.has_object_lock:
-            obstacles.append(
-                f"{step.locked.count} keys would lose their locks ({step.locked}), because {name} "
-                "has no object lock. If it is empty, remove it with `mc rb`, give it `object_lock: "
-                "true` in the manifest, and run configure.yml. Otherwise give a path without these "
-                "keys, and copy them from the replica with `mc cp`"
+    is_absent = key.remark is Remark.LATER or not served(key.ours)
+    is_due = key.copies or key.expected or key.failures or wish.history
+    if request.is_key and is_absent and not is_due:
+        state = "has expired" if key.remark is Remark.EXPIRED else "is deleted"
+        state = f"was not served at {wish.time}" if wish.time else state
+        raise NotPossible(f"{request} {state}. {_times(steps[0])}")
+    if earlier:
+        earlier.check(allow_empty)
+        if not (allow_empty or earlier.is_plausible):
+            raise NotPossible(
+                f"{request} had no key at {wish.time}. Check {request.variable('time')}"
             )
-    if steps:
+
+
+def _checked(
+    steps: list[Retrieval], errors: list[str], knows_room: bool
+) -> tuple[list[str], list[Retrieval]]:
+    """Return the lines of the plan, and the steps that can run. Adds the others' obstacles."""
+    due: list[Retrieval] = []
+    lines, needed, pools = [], 0, None
+    for step in steps:
+        name, found, takes = step.bucket.name, [], 0
+        less = ", or leave out the history" * step.planner.wish.history
+        hidden = f", and {step.hiding.count} newer keys to hide" * bool(step.hiding.count)
+        line = f"Plan for {name}: {step.amount}{hidden}."
+        if step.disputed:
+            keys = "; ".join(step.disputed.close())
+            found.append(f"{step.disputed.count} keys {Remark.DISPUTED.value}: {keys}. {NEWER}")
+        if step.amount.keys and knows_room:
+            pools, quota, overhead = room(step.bucket)
+            takes = step.amount.bytes + step.amount.versions * overhead
+            line += (
+                " It has no quota." if quota is None else f" Its quota has room for {size(quota)}."
+            )
+            if quota is not None and step.new_bytes > quota:
+                found.append(
+                    f"That exceeds the quota of {name}: raise it, give a smaller path{less}"
+                )
+            if needed + takes > pools:
+                found.append(
+                    f"{name} does not fit beside the clients' writes: add space "
+                    f"(docs/emergencies.md#the-cluster-is-full), give a smaller path{less}"
+                )
+        found += step.obstacles.found()
+        lines += [line] * step.has_work
+        if found:
+            errors += [f"Nothing of {name} comes back", *found]
+        else:
+            due.append(step)
+            needed += takes
+    if pools is not None:
         lines.append(
             f"With metadata, that takes {size(needed)}. The pools have room for {size(pools)}."
         )
-    if needed > pools:
-        less = ", or leave out the history" * params["history"]
-        obstacles.append(
-            "That does not fit beside the clients' writes: add space "
-            f"(docs/emergencies.md#the-cluster-is-full), give a smaller path{less}"
-        )
-    if obstacles:
-        raise NotPossible(" ".join([*lines, *outcome.planned.close(), ". ".join(obstacles)]))
-    return lines
-
-
-def _check_path(steps: list[Retrieval], params: Mapping[str, Any]) -> None:
-    """A path or a time that selects nothing is a slip."""
-    path, time = params["path"], steps[0].planner.wish.time
-    key = next((step.last for step in steps if step.last), None)
-    if key is None:
-        raise NotPossible(
-            f"minio_retrieve_path is {path!r}, but no site has such a key. End a prefix with a "
-            "slash. A site does not list a key whose metadata is damaged"
-        )
-    is_absent = key.remark is Remark.LATER or not (served(key.ours) or key.remark is Remark.CHANGED)
-    if is_key(steps[0].planner.path) and is_absent and not (key.copies or params["history"]):
-        state = "has expired" if key.remark is Remark.EXPIRED else "is deleted"
-        state = f"was not served at {time}" if time else state
-        raise NotPossible(f"{path} {state}. {_times(steps[0])}")
-    if time and not any(step.existed for step in steps):
-        raise NotPossible(f"{path} had no key at {time}. Check minio_retrieve_time")
+    return lines, due
 
 
 def _times(step: Retrieval) -> str:
@@ -220,17 +180,83 @@ def _times(step: Retrieval) -> str:
     return f"{HINT}. Its history: {some(named, len(named), 20)}"
 
 
-def _report(steps: list[Retrieval], outcome: Outcome, check: bool) -> Iterator[str]:
-    planner = steps[0].planner
-    if any(step.amount.keys for step in steps):
+def _report(
+    request: Request, steps: list[Retrieval], outcome: Outcome, check: bool
+) -> Iterator[str]:
+    wish = request.wish
+    if check:
+        yield from outcome.planned.close()
+    elif outcome.restored or outcome.hidden:
         names = f" They are {outcome.restored}." * bool(outcome.restored)
-        yield from outcome.planned.close() if check else [f"Came back: {outcome.done}.{names}"]
-    elif not outcome.failed:
+        yield f"Came back: {outcome.done}.{names}"
+        yield from [f"Hidden: {outcome.hidden.count} keys ({outcome.hidden})."] * bool(
+            outcome.hidden
+        )
+        if not (request.errors or outcome.failed or outcome.changed):
+            yield f"{outcome.compared} keys were compared with the plan, and all are as planned."
+    if not (request.errors or outcome.failed or any(s.has_work or s.differs for s in steps)):
         yield "Nothing has to come back."
-        if is_key(planner.path) and not (planner.wish.time or planner.wish.history):
+        if request.is_key and not (wish.time or wish.history):
             yield f"{_times(steps[0])}."
         elif any(step.planner.read is None for step in steps):
             yield "The keys were listed, not read. minio_recovery_read=/ also finds damage."
     for remark, tally in outcome.remarks.items():
-        skipped = ", and were skipped" * (remark is Remark.DISPUTED)
-        yield f"{tally.count} keys ({tally}) {remark.value}{skipped}."
+        yield f"{tally.count} keys ({tally}) {remark.value}{_sequel(request, steps, remark)}."
+    if not (request.bucket or wish.history or wish.time) and (left := sum(s.left for s in steps)):
+        yield (
+            f"{left} older versions stay on the replicas. To bring them back, too, add "
+            "-e minio_retrieve_history=true"
+        )
+    for step in () if wish.erased else (step for step in steps if step.buried):
+        yield (
+            f"{step.buried} versions of {step.bucket.name} are older than an erasure of their key. "
+            f"retrieve.yml returns them with -e minio_retrieve_path={step.bucket.name} "
+            "-e minio_retrieve_history=true"
+        )
+
+
+def _sequel(request: Request, steps: list[Retrieval], remark: Remark) -> str:
+    if remark is Remark.ERASED:
+        commands = (
+            f"retrieve.yml -e minio_retrieve_path={step.bucket.name} for {step.erased} keys"
+            for step in steps
+            if step.erased
+        )
+        return f". If an attacker or a mistake has erased them, run {', and '.join(commands)}"
+    if remark is Remark.LATER:
+        return f". To hide them, add -e {request.variable('hide_newer')}=true"
+    return ", and were skipped" * (remark is Remark.DISPUTED)
+
+
+def _without_backup(client: Client, request: Request, steps: list[Retrieval]) -> Iterator[str]:
+    if others := [one for one in buckets(client) if one not in request.selected]:
+        yield f"Left out, because they have no replica: {', '.join(others)}."
+    if empty := [step.bucket.name for step in steps if not step.keys]:
+        yield f"No site has a key of {', '.join(empty)}."
+    for step in steps:
+        if excluded := [prefix.text or "" for prefix in step.bucket.versioning.iter("Prefix")]:
+            yield f"{step.bucket.name} has no replica of the unversioned {', '.join(excluded)}."
+
+
+def _failures(request: Request, outcome: Outcome) -> Iterator[str]:
+    if outcome.failed:
+        yield f"{outcome.failed.count} have failed: {'; '.join(outcome.failed.close())}"
+    if outcome.changed:
+        yield (
+            f"{outcome.changed.count} keys were changed by clients meanwhile, and stay as the "
+            f"clients left them: {'; '.join(outcome.changed.close())}"
+        )
+
+
+def _advice(request: Request, outcome: Outcome, changed: bool) -> str:
+    again = f"run {request.playbook}.yml again"
+    if outcome.failed or request.errors:
+        start = "Remove" if changed else "Nothing was changed. Remove"
+        hint = f". {HINT}" * (bool(outcome.failed) and not request.wish.time)
+        return f"{start} the cause, and {again}{hint}"
+    if request.wish.time:
+        return f"To include them, stop those clients, and {again} with the same variables"
+    return (
+        f"To keep those changes, {again}. To undo them, stop those clients, and run "
+        "retrieve.yml for their path with a minio_retrieve_time before this run"
+    )

@@ -9,7 +9,9 @@ A job lives only as long as its request, so none outlives the run.
 from __future__ import annotations
 
 import contextlib
+import signal
 import threading
+import time
 import uuid
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timezone
@@ -18,10 +20,17 @@ from typing import Any, NamedTuple
 from .._api.client import Client
 from .._api.errors import NotPossible, Problem, Rejected
 from .._operations.rewind_times import listed_time
-from .._operations.versions import Bucket
+from .._operations.versions import Bucket, Labels, Version
+from .erasures import take_back
+from .retrieve_key import Copy
+from .retrieve_plan import Planner
 
 # Seconds between two renewals of the lease, which lasts three minutes.
 RENEWAL = 30
+# Seconds before the second try of a key, and by which the clocks of two nodes may differ.
+PAUSE = 2
+DRIFT = 5
+STOPS = (signal.SIGINT, signal.SIGTERM)
 # The most keys and bytes in one request. Its keys are not divided.
 BATCH_KEYS = 64
 BATCH_BYTES = 256 << 20
@@ -39,16 +48,67 @@ class Room(NamedTuple):
     overhead: int
 
 
-def _call(client: Client, method: str, command: str, attempt: str, **query: str) -> Any:
+class Results(NamedTuple):
+    """Each key's request with its result. `stopped` says why the other keys would fail, too."""
+
+    keys: list[tuple[Mapping[str, Any], Mapping[str, Any]]]
+    stopped: str
+
+
+class NoJob(NotPossible):
+    """The server is another build."""
+
+
+def _call(
+    client: Client, method: str, command: str, attempt: str, body: Any = None, **query: str
+) -> Any:
     try:
-        return client.admin(method, command, query, attempt=attempt).json()
+        looks = command == "retrieve-denied"
+        return client.admin(method, command, query, body, looks=looks, attempt=attempt).json()
     except Rejected as error:
         if error.status not in (400, 404, 405, 426, 501):
             raise
-        raise NotPossible(
+        raise NoJob(
             "this cluster's MinIO has no job for restores. Update it to the collection's default "
             "build first (docs/update.md), or copy the objects with `mc mirror`"
         ) from None
+
+
+def has_job(bucket: Bucket) -> bool:
+    """Whether the server has the job, and lets this account run it."""
+    try:
+        room(bucket)
+    except NoJob:
+        return False
+    except Rejected as error:
+        if error.status != 403:
+            raise
+        return False
+    return True
+
+
+def denied(bucket: Bucket, versions: Iterable[tuple[Version, bool]]) -> list[str]:
+    """Return the keys that the job may not write. Each version says whether it is the bucket's."""
+    body = [
+        {
+            "key": version.key,
+            "time": version.modified,
+            "own": is_own,
+            "encryption": version.encryption,
+            "class": version.storage_class,
+            "customerKey": labels.customer_key,
+            "tags": labels.tags,
+            "mode": labels.mode,
+            "until": labels.retained_until and f"{labels.retained_until}Z",
+            "held": labels.hold,
+        }
+        for version, is_own in versions
+        for labels in [version.labels or Labels("", "", False, False)]
+    ]
+    attempt = f"check the policy of {bucket.name}"
+    with contextlib.suppress(NoJob):
+        return [*_call(bucket.client, "POST", "retrieve-denied", attempt, body, bucket=bucket.name)]
+    return []
 
 
 def room(bucket: Bucket) -> Room:
@@ -73,23 +133,26 @@ def _spare(free: int, total: int) -> int:
 class Run:
     """While it lasts, the cluster records the deletes that leave no trace, and no job undoes them.
 
-    `began` is the cluster's time at the start, in the format of listings. Check mode has no lease.
+    Check mode has no lease.
     """
 
     def __init__(self, client: Client) -> None:
         self._client, self._id, self._ended = client, str(uuid.uuid4()), threading.Event()
         self._renewer = threading.Thread(target=self._renew, daemon=True)
         # The jobs keep all connections of `client` busy.
-        self._other, self.began = client.like(), "9999"
+        self._other, self.keys_in_batch = client.like(), BATCH_KEYS
+        # The cluster's clock and this machine's at the start.
+        self._began, self._started = 0.0, 0.0
+        self._handlers: dict[signal.Signals, Any] = {}
 
     def _lease(self, method: str) -> Any:
         return _call(self._other, method, "retrieve-run", "announce the restore", id=self._id)
 
     def __enter__(self) -> Run:
         if not self._client.is_read_only:
-            began = datetime.fromtimestamp(self._lease("POST")["time"] / 1000, timezone.utc)
-            self.began = listed_time(began)
+            self._began, self._started = self._lease("POST")["time"] / 1000, time.monotonic()
             self._renewer.start()
+            self._handlers = {number: signal.signal(number, self._stop) for number in STOPS}
         return self
 
     def _renew(self) -> None:
@@ -97,11 +160,49 @@ class Run:
             with contextlib.suppress(Problem):  # A job fails if the lease has ended.
                 self._lease("PUT")
 
+    def _stop(self, number: int, _frame: object) -> None:
+        """End the process, which closes the jobs' requests. An exception would await them."""
+        self._other = self._other.like(timeout=1, retries=0)
+        self.__exit__()
+        signal.signal(number, signal.SIG_DFL)
+        signal.raise_signal(number)
+
     def __exit__(self, *_error: object) -> None:
         self._ended.set()
         if self._renewer.ident:
             with contextlib.suppress(Problem):  # It ends by itself.
                 self._lease("DELETE")
+        for number, handler in self._handlers.items():
+            signal.signal(number, handler)
+
+    def is_new(self, version: Version) -> bool:
+        """Whether it was written since the start. One that is dated in the future is not."""
+        now = self._began + time.monotonic() - self._started + DRIFT
+        return bool(self._began) and _listed(self._began) < version.modified <= _listed(now)
+
+    def refusal(self, _copy: Copy) -> str:
+        """Say why a version cannot be copied. The job can copy all."""
+        return ""
+
+    def restore(self, planner: Planner, keys: list[Mapping[str, Any]]) -> Results:
+        """A key gets a second try, because a node may have stopped."""
+        keys = [take_back(planner.sites, key) for key in keys]
+        results: dict[str, tuple[Mapping[str, Any], Mapping[str, Any]]] = {}
+        try:
+            for is_last in (False, True):
+                answer = self.copy(
+                    planner.bucket.name, planner.replicas, planner.wish.history, keys
+                )
+                results |= {key["key"]: (key, result) for key, result in zip(keys, answer["keys"])}
+                keys = [key for key in keys if results[key["key"]][1]["failed"]]
+                if is_last or not keys or "stopped" in answer:
+                    break
+                for replica in planner.replicas:
+                    replica.history(keys[0]["key"])  # Raises if that site is down.
+                time.sleep(PAUSE)
+        except Problem as problem:
+            answer = {"stopped": str(problem)}
+        return Results(list(results.values()), answer.get("stopped", ""))
 
     def copy(
         self, bucket: str, replicas: list[Bucket], history: bool, keys: list[Mapping[str, Any]]
@@ -122,13 +223,17 @@ class Run:
         return dict(answer)
 
 
-def batches(keys: Iterable[Mapping[str, Any]]) -> Iterator[list[Mapping[str, Any]]]:
+def _listed(seconds: float) -> str:
+    return listed_time(datetime.fromtimestamp(seconds, timezone.utc))
+
+
+def batches(keys: Iterable[Mapping[str, Any]], most: int) -> Iterator[list[Mapping[str, Any]]]:
     batch: list[Mapping[str, Any]] = []
     size = 0
     for key in keys:
         batch.append(key)
         size += sum(version.get("size", 0) + OVERHEAD for version in key["versions"])
-        if len(batch) == BATCH_KEYS or size >= BATCH_BYTES:
+        if len(batch) == most or size >= BATCH_BYTES:
             yield batch
             batch, size = [], 0
     if batch:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any
 
 from .._api.client import Client
@@ -25,6 +25,7 @@ from .._resources.bucket.resource import BUCKET
 Manifest = Mapping[str, Sequence[Mapping[str, Any]]]
 # Seconds for the last writes to arrive.
 PATIENCE = 120
+LOGIN = ("endpoint", "access_key", "secret_key", "ca_content")
 
 
 def present(entries: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
@@ -73,7 +74,13 @@ def answers(site: Client) -> bool:
 
 def reach(client: Client, account: Mapping[str, Any], params: Mapping[str, Any]) -> Client:
     """Connect to a site by its own tunnel, by the primary's while that works, or directly."""
-    own = params["standby"]["proxy_command"]
+    login = tuple(account.get(name) for name in LOGIN)
+    return _reach(client, login, params["standby"]["proxy_command"])
+
+
+@lru_cache(16)  # All buckets of a site share its connections.
+def _reach(client: Client, login: tuple[str | None, ...], own: str | None) -> Client:
+    account = dict(zip(LOGIN, login))
     other = connect(client, {**account, "endpoint": [account["endpoint"]], "proxy_command": own})
     if own is None and other.connection.proxy_command:
         try:

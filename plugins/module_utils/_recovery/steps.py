@@ -10,17 +10,18 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._api.client import Client
-from .._api.errors import NotPossible, Problem
+from .._api.errors import NotPossible, Problem, Unreachable
 from .._engine.action import Step
 from .._engine.documents import from_json
 from .._engine.progress import Lines
+from .._manifest import backup_site
 from .._manifest.manifest import read
 from .._resources.bucket import rebuilt
-from . import backups, drill, owners, readiness, repair, retrieve
+from . import archives, backups, drill, owners, readiness, recover, repair, retrieve
 from . import sites as shared
 from .audit import audit
 from .peer import Peer, other_site
-from .replica import Replica
+from .replica import FROM_BACKUP, Replica
 from .sites import Manifest, Sites, buckets, deployment, desired, filled, present, reach
 
 SPEC: dict[str, dict[str, Any]] = {
@@ -28,7 +29,8 @@ SPEC: dict[str, dict[str, Any]] = {
         "type": "str",
         "choices": [
             *("failover", "locate", "rebuild", "failback"),
-            *("compare", "repair", "retrieve", "claim"),
+            *("compare", "repair", "retrieve", "claim", "rewind"),
+            *("survey", "settings", "loaded", "recover"),
         ],
         "required": True,
     },
@@ -46,10 +48,20 @@ SPEC: dict[str, dict[str, Any]] = {
             "primary_endpoint": {"type": "str"},
         },
     },
+    "backup_site": {"type": "dict", "apply_defaults": True, "options": backup_site.OPTIONS},
     "keep": {"type": "str", "choices": ["primary", "standby", "both"]},
     "takeover": {"type": "str", "default": ""},
     "path": {"type": "str", "default": ""},
     "time": {"type": "str", "default": ""},
+    "prefix": {"type": "str", "default": ""},
+    "key": {"type": "str", "default": "", "no_log": False},
+    "hide_newer": {"type": "bool", "default": False},
+    "allow_empty": {"type": "bool", "default": False},
+    "use_replicas": {"type": "bool", "default": True},
+    "archive": {"type": "path", "default": ""},
+    "archive_key": {"type": "str", "no_log": True},
+    "archive_dir": {"type": "path"},
+    "problems": {"type": "list", "elements": "str", "default": []},
     "history": {"type": "bool", "default": False},
     "newer": {"type": "str", "default": ""},
     "read": {"type": "str", "default": ""},
@@ -127,6 +139,7 @@ def _rebuild(sites: Sites, standby: Peer | Replica) -> dict[str, Any]:
         standby, follow = standby.turned(), "That site was the lost one. It needs no failback"
         sites = standby.sites
     standby.check_source()
+    standby.check_return()
     only_looks = sites.params["action"] == "locate" or sites.primary.is_read_only
     if sites.primary_answers or not only_looks:
         standby.ask()
@@ -165,6 +178,11 @@ BACKUP_STEPS = {
     "compare": backups.compare,
     "repair": repair.repair,
     "retrieve": retrieve.retrieve,
+    "rewind": retrieve.retrieve,
+    "survey": recover.settings,
+    "settings": recover.settings,
+    "loaded": recover.loaded,
+    "recover": recover.objects,
 }
 
 
@@ -176,7 +194,7 @@ def _standby(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> P
             f"minio_standby lacks {', '.join(lacking)}. Whichever site is lost, use the inventory "
             "whose manifest has the replication rules or site_replication. With rules, set them "
             "there to the other site's URL and an administrator "
-            "(docs/replication.md#recover-from-a-lost-site)"
+            f"(docs/replication.md#recover-from-a-lost-site). {FROM_BACKUP}"
         )
     sites = Sites(
         client, reach(client, account, params), manifest, params, Lines(params["progress_path"])
@@ -226,22 +244,42 @@ def _recover(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     }
 
 
+def _with_backup_site(
+    client: Client, manifest: Manifest, params: Mapping[str, Any]
+) -> tuple[Manifest, list[str] | None]:
+    """Add the rules of minio_backup_site. For a claim, also return the buckets that go there."""
+    site, action = backup_site.BackupSite(**params["backup_site"]), params["action"]
+    if not site or action in (*owners.RECOVERING, "survey", "settings"):
+        return manifest, None
+    try:
+        names = site.buckets(client, manifest)
+    except Unreachable:
+        if action != "claim" or not client.is_read_only:
+            raise
+        return manifest, None  # The cluster is not installed yet.
+    creates = action == "claim" and not client.connection.drill
+    return site.with_rules(manifest, names), names if creates else None
+
+
 def prepare(client: Client, params: Mapping[str, Any]) -> Step:
     """Run the whole step. In check mode, it ends before its first change."""
-    manifest, problems = read(from_json(params["manifest"], limited=False))
+    written, problems = read(from_json(params["manifest"], limited=False))
     if problems:
         raise NotPossible("; ".join(problems))
-    desired(manifest)
+    desired(written)
     if params["action"] == "compare":
         client = backups.reader(client, params)
+    manifest, copied = _with_backup_site(client, written, params)
     recorded = owners.check(client, manifest, params)
+    created = archives.create_buckets(client, copied, params) if copied is not None else []
     step = BACKUP_STEPS.get(params["action"], _recover)
     if client.connection.drill and params["action"] == "compare":
         step = drill.compare
     value: dict[str, Any] = {"missing": [], "versions": 0, "restart_needed": False, "changes": []}
+    value |= {"archive": "", "failure": ""}
     if params["action"] != "claim":
         value |= step(client, manifest, params)
-    value["changes"] = [*recorded, *value["changes"]]
+    value["changes"] = [*recorded, *created, *value["changes"]]
     warnings = [
         *value.pop("warnings", ()),
         *[owners.FORMER] * bool(recorded and params["takeover"]),

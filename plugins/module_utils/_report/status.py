@@ -192,8 +192,9 @@ def _replication(info: Facts) -> list[Row]:
     sites = [site for site in found["sites"] if not site["self"]]
     bare = sorted(found["unprotected"])
     waiting = sorted((one for one in found["backlog"] if one["versions"]), key=lambda x: -x["age"])
+    lacking = f"{_count(len(bare), 'bucket')} without a complete copy: {first(bare, MOST)}"
     if not sites and not found["replicated"]:
-        return [Row(ABSENT, "replication", "not set up")]
+        return [Row(ABSENT, "replication", "; ".join(["not set up", *[lacking] * bool(bare)]))]
     parts = [
         (UNKNOWN, f"site {one['name']} has not reported")
         if one["online"] is None
@@ -215,7 +216,7 @@ def _replication(info: Facts) -> list[Row]:
         parts.append((UNKNOWN, "the backlog is not counted"))
     if paused := [name for name in bare if found["unprotected"][name] == PAUSED]:
         parts.append((WARNING, f"paused for {first(paused, MOST)}"))
-    parts += [(OK, f"no complete replica of {first(bare, MOST)}")] * bool(bare)
+    parts += [(OK, lacking)] * bool(bare)
     states, texts = zip(*parts)
     return [Row(min(states, key=STATES.index), "replication", "; ".join(texts))]
 

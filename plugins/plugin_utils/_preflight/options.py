@@ -101,6 +101,7 @@ def check(
             valid, values, {member for members in groups.values() for member in members}, problems
         )
         rules.check_backup_host(values, groups.get("minio_decommissioned") or [], problems)
+        rules.check_backup_site(valid, values, problems)
         rules.check_networks(valid, values, problems)
         rules.check_monitoring(set(valid), values, problems)
         _check_unresolved(found, problems, warnings)

@@ -16,6 +16,8 @@ from typing import Any, Callable, NamedTuple
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from ansible_collections.oracle1.minio.plugins.module_utils._manifest import backup_site
+
 from .._monitoring import prometheus
 from .._topology.members import has_exporters
 from . import domain
@@ -367,6 +369,11 @@ def check_backup_host(values: Data, decommissioned: Sequence[str], problems: lis
             f"minio_backup_host is {host}, which is in the group minio_decommissioned, so the "
             "backups would end; name a node that stays, or remove the variable"
         )
+
+
+def check_backup_site(valid: Sequence[str], values: Data, problems: list[str]) -> None:
+    if "minio_backup_site" in valid and (wrong := backup_site.problem(values["minio_backup_site"])):
+        problems.append(wrong)
 
 
 def check_networks(valid: Sequence[str], values: Data, problems: list[str]) -> None:

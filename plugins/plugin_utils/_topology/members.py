@@ -147,7 +147,7 @@ def _check_drill(
         problems.append(
             f"minio_drill is true, but a cluster that no drill has installed uses {join(used)}; "
             "give ansible_host the address of a test host "
-            "(docs/backup.md#practise-on-a-test-cluster)"
+            "(docs/restore.md#practise-on-a-test-cluster)"
         )
     # While the real cluster is down or in another subnet, nothing shows that the VIP is taken.
     if vip:

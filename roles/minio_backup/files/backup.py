@@ -8,7 +8,7 @@ Usage: backup.py SETTINGS.json, or - for standard input.
 Required settings: name, cluster, directory, recipient (a certificate), keep, keep_days.
 Optional: endpoints, access_key, secret_key and ca_file (to export the cluster from the first healthy node), paths
 (files and directories to include), metrics (a textfile), offsite ({endpoint, access_key, secret_key, ca_file, bucket,
-prefix}).
+prefix}), site (the backup site: {endpoint, access_key, secret_key, ca}).
 
 A backup is two files. NAME.tar.cms is a tar archive, encrypted with AES-256-GCM to the recipient. NAME.json has its
 checksum and table of contents. Plaintext is never written to disk. The script runs on nodes, so it needs only Python
@@ -43,6 +43,8 @@ CLUSTER = {"iam.zip": "export-iam", "buckets.zip": "export-bucket-metadata", "co
 ADMIN = "/minio/admin/v3/"
 TIMEOUT = 120
 SUFFIX = ".tar.cms"
+# The backup site's bucket. Each installation overwrites one key there, so its older backups expire, and its last one never does.
+ARCHIVES = "oracle1-settings"
 # Options of `openssl cms` by the recipient's key type. FIPS mode rejects the defaults: a SHA-1 KDF for EC, and PKCS #1 v1.5 padding for RSA.
 # Keep -md, although nothing is signed: it loads the digest. Without it, older OpenSSL 3 releases in FIPS mode fall back to SHA-1 for EC,
 # and for RSA write a header that names the wrong digest, so that the backup cannot be decrypted.
@@ -66,12 +68,14 @@ def request(
 ) -> bytes:
     """Send a signed request and return the response body. Retries if the server names another region.
 
-    `where`: endpoint, access_key, secret_key and optionally ca_file.
+    `where`: endpoint, access_key, secret_key and optionally ca_file or ca.
     """
     parts = urlsplit(where["endpoint"])
     context = None
     if parts.scheme == "https":
-        context = ssl.create_default_context(cafile=where.get("ca_file") or None)
+        context = ssl.create_default_context(
+            cafile=where.get("ca_file") or None, cadata=where.get("ca") or None
+        )
         # Python 3.13 and later reject a CA without a key usage, which MinIO and its clients accept.
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     link = (
@@ -290,13 +294,19 @@ def make(settings: t.Mapping[str, t.Any], now: float) -> dict[str, t.Any]:
     write(here + SUFFIX, sealed)
     write(here + ".json", described(about))
     prune(settings, now)
-    offsite = settings.get("offsite")
-    if offsite:
-        there = f"/{offsite['bucket']}/{offsite.get('prefix', '')}{stem}"
-        request(offsite, "PUT", there + SUFFIX, sealed)
-        about["offsite"] = offsite["endpoint"] + there + SUFFIX
-        request(offsite, "PUT", there + ".json", described(about))
-        write(here + ".json", described(about))
+    offsite, site = settings.get("offsite"), settings.get("site")
+    try:
+        if offsite:
+            there = f"/{offsite['bucket']}/{offsite.get('prefix', '')}{stem}"
+            request(offsite, "PUT", there + SUFFIX, sealed)
+            about["offsite"] = offsite["endpoint"] + there + SUFFIX
+            request(offsite, "PUT", there + ".json", described(about))
+            write(here + ".json", described(about))
+    finally:
+        if site:
+            info = request({**settings, "endpoint": serving(settings)}, "GET", ADMIN + "info")
+            key = f"{settings['cluster']}/{json.loads(info)['deploymentID']}{SUFFIX}"
+            request(site, "PUT", f"/{ARCHIVES}/{key}", sealed)
     return about
 
 

@@ -6,7 +6,7 @@ argument_specs:
       - Installs a backup script, a settings file that only root can read, and a systemd timer on one host.
       - A backup contains IAM data including secret keys, bucket settings, the server configuration, and files of the host. It is encrypted to a
         public key, so the backup host cannot read it.
-      - Objects are not backed up. Protect them with replication to another site.
+      - With C(minio_backup_site), each backup also goes to that site. It contains no objects.
     options:
       minio_backup_host:
         description: >-
@@ -92,6 +92,19 @@ argument_specs:
 
   restore:
     short_description: Internal. Restore a backup into the cluster
+    description: For the roles and playbooks of this collection.
+
+  choose:
+    short_description: Internal. Find and open the backup of a lost cluster
+    description: For the roles and playbooks of this collection.
+    options:
+      __minio_backup_step:
+        description: The step of the recovery.
+        type: str
+        choices: [survey, settings]
+
+  recover:
+    short_description: Internal. Restore the backup of a lost cluster, unless an earlier run has
     description: For the roles and playbooks of this collection.
 
   remove:

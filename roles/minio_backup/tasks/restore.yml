@@ -37,7 +37,7 @@
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
-    __minio_backup_parts: "{{ dict(__minio_manifest_names | zip(query('ansible.builtin.vars', *__minio_manifest_names))) | combine(__minio_manifest_file) }}"
+    __minio_backup_parts: "{{ __minio_backup_variables | combine(__minio_manifest_file) }}"
     __minio_backup_listed: "{{ (__minio_backup_parts | oracle1.minio.manifest).tiers | default([]) }}"
     __minio_backup_tiers: "{{ __minio_backup_listed | rejectattr('state', 'defined') + __minio_backup_listed | selectattr('state', 'defined')
       | rejectattr('state', 'eq', 'absent') }}"
@@ -55,7 +55,8 @@
   vars:
     # A cluster that was empty has no clients yet.
     minio_server_allow_outage: >-
-      {{ not minio_backup_restore_overwrite | bool or hostvars[inventory_hostname].minio_server_allow_outage | default(false) | bool }}
+      {{ __minio_backup_recovers is defined or not minio_backup_restore_overwrite | bool
+      or hostvars[inventory_hostname].minio_server_allow_outage | default(false) | bool }}
   when: __minio_backup_restored.restore.restart_needed
 
 - name: restore | Restore what needed the restart
@@ -75,9 +76,11 @@
     fail_msg: "{{ __minio_backup_restored.restore.problems | join('; ') }}"
     quiet: true
   run_once: true
+  # recover.yml fails for them at its end, so that they stop no bucket.
+  when: __minio_backup_recovers is undefined
 
 # The backup may have the secret keys of a leaked master secret.
 - name: restore | Replace the secret keys of previous master secrets
   ansible.builtin.include_role:
     name: oracle1.minio.minio_configure
-  when: minio_previous_master_secrets | length > 0 and not ansible_check_mode
+  when: minio_previous_master_secrets | length > 0 and not ansible_check_mode and __minio_backup_recovers is undefined

@@ -30,4 +30,4 @@
 
 - name: resume | Keep the backups scheduled, or turn them off
   ansible.builtin.include_tasks: "{{ 'turn_off' if __minio_backup_is_off else 'keep' }}.yml"
-  when: __minio_backup_is_recorded or __minio_backup_has_account
+  when: __minio_backup_is_recorded or __minio_backup_has_account or __minio_backup_to_site

@@ -8,6 +8,10 @@ __minio_backup_host: >-
 
 # A drill has the real cluster's name, so its copies would join the real ones.
 __minio_backup_copies_offsite: "{{ minio_backup_offsite | length > 0 and not minio_drill | bool }}"
+__minio_backup_to_site: "{{ minio_backup_site.endpoint | default('') is truthy and not minio_drill | bool }}"
+__minio_backup_copies: >-
+  {{ ({'offsite': minio_backup_offsite} if __minio_backup_copies_offsite else {})
+  | combine({'site': __minio_backup_site_account | combine({'ca': minio_backup_site.ca | default('')})} if __minio_backup_to_site else {}) }}
 __minio_backup_is_off: "{{ not minio_backup_schedule }}"
 # The two traces of an earlier backup.yml: a timer or a record on any node, and the account with this cluster's secret key.
 __minio_backup_states: "{{ ansible_play_hosts | map('extract', hostvars, ['__minio_backup_seen', 'member', 'backup']) }}"
@@ -30,7 +34,7 @@ __minio_backup_files:
   - path: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
     content: "{{ minio_backup_recipient }}"
   - path: "{{ __minio_backup_settings_file }}"
-    secret: "{{ __minio_backup_settings | combine({'offsite': minio_backup_offsite} if __minio_backup_copies_offsite else {}) | to_nice_json }}\n"
+    secret: "{{ __minio_backup_settings | combine(__minio_backup_copies) | to_nice_json }}\n"
     mode: "0600"
   - path: /etc/systemd/system/{{ __minio_backup_unit }}.service
     content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"
@@ -59,9 +63,11 @@ __minio_backup_metric:
     oracle1_minio_backup_scheduled{cluster="{{ minio_cluster_name }}"} {{ 0 if __minio_backup_is_off else 1 }}
 # Directory of node_exporter's textfile collector. No metrics are written if it does not exist.
 __minio_backup_metrics_dir: /var/lib/prometheus/node-exporter
-# Path on the controller to which a restore fetches the backup, still encrypted.
-__minio_backup_fetched: >-
-  {{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}/backups/{{ minio_cluster_name }}/{{ minio_backup_restore_archive | basename }}
+# The manifest variables, as {name: value}.
+__minio_backup_variables: "{{ dict(__minio_manifest_names | zip(query('ansible.builtin.vars', *__minio_manifest_names))) }}"
+# Where a restore puts the backup on the controller, still encrypted.
+__minio_backup_cache: "{{ minio_release_cache_dir | default('~/.cache/oracle1.minio') }}/backups/{{ minio_cluster_name }}"
+__minio_backup_fetched: "{{ __minio_backup_cache }}/{{ minio_backup_restore_archive | basename }}"
 
 # The MinIO user that makes the backups, and its policy. The policy includes admin:ConfigUpdate, because MinIO has no read-only
 # permission for its configuration. Linked sites share their users, so both have the cluster's name.
@@ -72,7 +78,7 @@ __minio_backup_policy:
   Version: "2012-10-17"
   Statement:
     - Effect: Allow
-      Action: [admin:ConfigUpdate, admin:ExportBucketMetadata, admin:ExportIAM]
+      Action: [admin:ConfigUpdate, admin:ExportBucketMetadata, admin:ExportIAM, admin:ServerInfo]
 __minio_backup_manifest:
   policies: [{name: "{{ __minio_backup_account }}", policy: "{{ __minio_backup_policy }}"}]
   users: [{name: "{{ __minio_backup_account }}", secret_key: "{{ __minio_backup_secret }}", policies: ["{{ __minio_backup_account }}"]}]

@@ -21,6 +21,10 @@ minio_secret_update: false
 # Set to true in the inventory of a test cluster that is a copy of another one. It then refuses the real cluster, and only reads the backup site.
 minio_drill: false
 
+# The site that gets every versioned bucket and the nightly backup of the settings (docs/backup.md): its endpoint, the secret_key of its account
+# replicator, its ca, and in exclude the buckets that stay out. Empty means that there is none.
+minio_backup_site: {}
+
 # The cluster's name, to confirm that it replaces the cluster that has used its replication targets and tiers. Give it with -e.
 minio_takeover_confirm: ""
 

@@ -49,6 +49,30 @@ argument_specs:
         type: bool
         default: false
         version_added: 1.5.0
+      minio_backup_site:
+        description: The site that gets every versioned bucket and the nightly backup of the settings. Empty means that there is none.
+        type: dict
+        default: {}
+        version_added: 3.0.0
+        options:
+          endpoint:
+            description: Its URL, which the nodes and the controller must reach.
+            type: str
+          access_key:
+            description: Its account for the cluster, if that is not V(replicator).
+            type: str
+            no_log: false
+          secret_key:
+            description: That account's secret key.
+            type: str
+            no_log: true
+          ca:
+            description: Its CA certificate (PEM text), unless a public CA has signed its certificate. A change causes a rolling restart.
+            type: str
+          exclude:
+            description: The versioned buckets that get no copy.
+            type: list
+            elements: str
       minio_takeover_confirm:
         description: The name of the cluster, to confirm that it replaces the cluster that has used its replication targets and tiers.
         type: str

@@ -86,6 +86,11 @@ __minio_api:
   ca_content: "{{ __minio_ca and __minio_ca ~ '\n' ~ minio_tls_extra_authorities | default('') }}"
   proxy_command: "{{ minio_api_proxy_command }}"
   drill: "{{ minio_drill | bool }}"
+# The account with which the cluster reaches minio_backup_site.
+__minio_backup_site_account:
+  endpoint: "{{ minio_backup_site.endpoint }}"
+  access_key: "{{ minio_backup_site.access_key | default('replicator') }}"
+  secret_key: "{{ minio_backup_site.secret_key }}"
 # MinIO admin credentials for modules that run on the nodes. Empty if the admin is MinIO's root user: the modules then read the
 # root credentials from the running MinIO process.
 __minio_administrator: >-

@@ -12,6 +12,7 @@
       root_password: "{{ minio_server_root_password }}"
       encryption: "{{ lookup('oracle1.minio.encryption_keys').check }}"
       own: "{{ __minio_configure_own }}"
+    backup_site: "{{ minio_backup_site }}"
     unlisted: "{{ minio_configure_unlisted if ansible_check_mode else 'ignore' }}"
     # If one part has replaced another, undef() fails the task, even in playbooks that skip preflight.
     manifest: "{{ undef(hint=__minio_duplicates.problems | join('. ')) if __minio_duplicates.problems else __minio_configure_parts | oracle1.minio.manifest }}"

@@ -90,6 +90,18 @@ argument_specs:
         type: bool
         default: false
         version_added: 2.0.0
+      minio_retrieve_hide_newer:
+        description: Whether the keys that did not exist at O(minio_retrieve_time) get a delete marker.
+        type: bool
+        default: false
+        version_added: 3.0.0
+      minio_retrieve_use_replicas:
+        description: >-
+          Set to V(false) to restore a time without the replicas, also with C(rewind.yml). A key whose version of that time was removed from the
+          cluster then gets an older one, or looks new.
+        type: bool
+        default: true
+        version_added: 3.0.0
       minio_retrieve_newer:
         description: >-
           For keys of which a replica has a newer version than the cluster. V(restore) makes it current, and V(skip) leaves the key as it is.
@@ -357,7 +369,20 @@ argument_specs:
       __minio_recovery_step:
         description: The step of the recovery.
         type: str
-        choices: [failover, locate, rebuild, failback, compare, retrieve]
+        choices: [failover, locate, rebuild, failback, compare, retrieve, recover]
+
+  other_variables:
+    short_description: Internal. Refuse the variables that belong to another restore playbook
+    description: For the roles and playbooks of this collection.
+    options:
+      __minio_other_playbook:
+        description: The playbook whose variables are refused.
+        type: str
+        choices: [retrieve, rewind]
+
+  recovered:
+    short_description: Internal. Show what recover.yml has brought back
+    description: For the roles and playbooks of this collection.
 
   benchmark:
     short_description: Internal. Measure the drives, the network and S3

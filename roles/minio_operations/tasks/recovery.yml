@@ -25,3 +25,4 @@
   ansible.builtin.debug:
     msg: "{{ __minio_recovery.standby.report }}"
   run_once: true
+  when: __minio_recovery_step != 'recover'

@@ -10,6 +10,11 @@
       -e minio_rewind_bucket=oracle1-backups -e minio_rewind_time=2026-01-31T13:55+01:00.
   run_once: true
 
+- name: rewind | Refuse the variables of retrieve.yml
+  ansible.builtin.import_tasks: other_variables.yml
+  vars:
+    __minio_other_playbook: retrieve
+
 # In AWX, a question without an answer is empty, too.
 - name: rewind | Refuse an empty key or prefix
   ansible.builtin.assert:
@@ -22,16 +27,23 @@
   when: (minio_rewind_key is defined or minio_rewind_prefix is defined) and awx_job_id is undefined
 
 - name: rewind | Restore the keys that differ
-  oracle1.minio.bucket_rewind:
-    bucket: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') }}"
-    prefix: "{{ omit if __minio_rewind_prefix == '' else __minio_rewind_prefix }}"
-    key: "{{ omit if __minio_rewind_key == '' else __minio_rewind_key }}"
-    allow_empty: "{{ minio_rewind_allow_empty | bool }}"
+  oracle1.minio.standby:
+    action: rewind
+    cluster: "{{ minio_cluster_name }}"
+    standby: "{{ minio_standby }}"
+    backup_site: "{{ minio_backup_site }}"
+    takeover: "{{ minio_takeover_confirm }}"
+    path: "{{ lookup('oracle1.minio.preflight_options', answer='minio_rewind_bucket') }}"
+    prefix: "{{ __minio_rewind_prefix }}"
+    key: "{{ __minio_rewind_key }}"
     time: "{{ minio_rewind_time }}"
-    delete_new: "{{ minio_rewind_delete_new | bool }}"
+    hide_newer: "{{ minio_rewind_delete_new | bool }}"
+    allow_empty: "{{ minio_rewind_allow_empty | bool }}"
+    use_replicas: "{{ minio_retrieve_use_replicas | bool }}"
+    read: "{{ lookup('oracle1.minio.preflight_options', answer='minio_recovery_read') }}"
+    manifest: "{{ __minio_operations_parts | oracle1.minio.manifest }}"
+    manifest_file: "{{ minio_configure_manifest_file | default(omit, true) }}"
   register: __minio_rewind
-  # The last task fails for single keys, after the result is shown.
-  failed_when: __minio_rewind.bucket_rewind is undefined
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"
   delegate_to: localhost
@@ -42,12 +54,5 @@
 
 - name: rewind | Show the changes
   ansible.builtin.debug:
-    msg: "{{ __minio_rewind.bucket_rewind }}"
-  run_once: true
-
-- name: rewind | Check that every key can be restored
-  ansible.builtin.assert:
-    that: __minio_rewind.bucket_rewind.counts.failed == 0
-    quiet: true
-    fail_msg: "{{ __minio_rewind.msg | default('') }}"
+    msg: "{{ __minio_rewind.standby.report }}"
   run_once: true

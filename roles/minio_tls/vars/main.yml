@@ -10,12 +10,15 @@ __minio_tls_needed: >-
   | oracle1.minio.tls_names(ansible_facts | oracle1.minio.client_addresses, is_server=__minio_is_server, is_balancer=__minio_is_balancer,
   shared_name=minio_tls_shared_name, vip=minio_lb_address, domain=minio_domain, extra=minio_tls_extra_names) }}
 
+# The CAs of other sites, which MinIO must trust.
+__minio_tls_extra: "{{ [minio_tls_extra_authorities, minio_backup_site.ca | default('')] | select | join(__minio_tls_newline) }}"
+__minio_tls_newline: "\n"
 __minio_tls_current: "{{ __minio_host_state.facts.certificates }}"
 # Compares this host's TLS files with what the private CA would install. If `up_to_date` is true, the slow community.crypto tasks are skipped.
 __minio_tls_status: >-
   {{ __minio_tls_current | oracle1.minio.tls_status(__minio_tls_current.certificate | community.crypto.x509_certificate_info
   if __minio_tls_current.certificate else {},
-  host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_ca, extra_cas=minio_tls_extra_authorities,
+  host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_ca, extra_cas=__minio_tls_extra,
   group=__minio_tls_group, renew_before_days=minio_tls_renew_before_days | int,
   validity_days=minio_tls_validity_days | int, years=minio_tls_renew_years | int) }}
 __minio_tls_renews: "{{ minio_tls_source == 'private_ca' and minio_tls_renew_years | int > 0 }}"

@@ -249,6 +249,10 @@ BAD = {
         {"minio_tls_extra_authorities": "/srv/paris.crt"},
         ["minio_tls_extra_authorities is '/srv/paris.crt'", "PEM"],
     ),
+    "backup site without a scheme": (
+        {"minio_backup_site": {"endpoint": "backup1:9000", "secret_key": "a-secret-key"}},
+        ["minio_backup_site.endpoint is 'backup1:9000'", "https://"],
+    ),
     "unknown TLS profile": (
         {"minio_lb_tls_profile": "old"},
         ["minio_lb_tls_profile is 'old'", "intermediate, modern"],

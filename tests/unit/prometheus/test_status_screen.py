@@ -145,6 +145,11 @@ PUBLIC = {"faults": {}, "overdue": True, "days_left": 20}
         ({"replication.backlog": []}, "UNKNOWN", "the backlog is not counted"),
         ({"replication.sites": [{**SITE, "online": None}]}, "UNKNOWN", "far has not reported"),
         ({"replication.unprotected.a": cluster_info.PAUSED}, "WARNING", "paused for a"),
+        (
+            {"replication.unprotected": dict.fromkeys("abcd", "no replica")},
+            "OK",
+            "nothing waits; 4 buckets without a complete copy: a, b, c",
+        ),
         ({"replication.sites": [SITE]}, "WARNING", "site far is offline"),
         (
             {"replication.backlog.0": {"bucket": "a", "versions": 7, "age": 1200}},

@@ -11,9 +11,11 @@ minio_preflight_resources: warn
 minio_server_drives:
   - {path: /mnt/minio/drive1, device: /dev/sdb, format: true}
 
-# No write replaces a version, and no backdated write lets one expire early.
 minio_server_settings:
+  # No write replaces a version, and no backdated write lets one expire early.
   MINIO_KEEP_VERSIONS: "on"
+  # Days that an old version stays. The three newest of a key stay for good, unless the key was erased. Keep at least what the cluster keeps.
+  MINIO_KEEP_VERSIONS_DAYS: "90"
 
 # Name who gets the alerts of this site (docs/monitoring.md#receive-alerts).
 # minio_prometheus_receivers:

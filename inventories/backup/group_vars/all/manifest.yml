@@ -1,15 +1,11 @@
 ---
 minio_configure_manifest:
+  # The cluster creates its buckets here. List one only to give it other lifecycle rules than MINIO_KEEP_VERSIONS_DAYS, with `object_lock: true`.
   buckets:
-    # One entry for each bucket. Object lock lets it receive the locks of the cluster's objects.
-    - name: oracle1-backups
-      object_lock: true
-      # Keep at least what the cluster's rule keeps.
-      lifecycle: [{id: old-versions, noncurrent_expire_days: 90, noncurrent_expire_newer_versions: 3}]
     # Records which cluster replicates into each bucket, so that a second one is rejected.
     - {name: oracle1-sources, versioning: enabled}
 
-  # The cluster's account. It adds versions and delete markers, and reads them back.
+  # The cluster's account. It adds buckets, versions and delete markers, and reads them back.
   users:
     - {name: replicator, policies: [replicate]}
   policies:
@@ -22,6 +18,7 @@ minio_configure_manifest:
               - s3:Get*
               - s3:List*
               - s3:AbortMultipartUpload
+              - s3:CreateBucket
               - s3:DeleteObject
               - s3:PutObject
               - s3:PutObjectLegalHold

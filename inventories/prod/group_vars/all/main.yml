@@ -84,10 +84,9 @@ minio_server_settings: {}
 # Grafana is installed from its upstream package repository. Set this to false to skip Grafana if that repository is unreachable.
 # minio_grafana_required: true
 
-# --- Backups of identities and settings (docs/backup.md) -------------------------------------------------------------
-# playbooks/backup.yml schedules the backups. Each backup is also copied to this off-site bucket:
-# minio_backup_offsite:
-#   endpoint: https://minio.offsite.example.com:9000
-#   bucket: minio-backups
-#   access_key: backup
-#   secret_key: "{{ vault_offsite_secret_key }}"
+# --- Backups (docs/backup.md) ----------------------------------------------------------------------------------------
+# The site that gets every versioned bucket, and each night the accounts and settings.
+# minio_backup_site:
+#   endpoint: https://198.51.100.11:9000
+#   secret_key: "{{ vault_backup_secret_key }}"
+#   ca: "{{ lookup('ansible.builtin.file', inventory_dir ~ '/group_vars/all/backup.crt') }}"

@@ -10,19 +10,23 @@ from urllib.parse import unquote_plus
 
 from ..._api.client import Client
 from ..._api.errors import Rejected
+from . import replication
 from .rules import elements, inner, quoted
 
 PAGE = 1000
 NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 
 
-def by_force(client: Client, name: str) -> None:
+def by_force(client: Client, name: str, is_backed_up: bool) -> None:
     """Delete a bucket that has objects, and their data in remote tiers.
 
     Older servers leave that data in a forced delete, and a large bucket would outlast one request.
+    is_backed_up: the backup site learns from each key's delete that it is erased.
     """
-    if _may_have_tiers(client):
+    if is_backed_up or _may_have_tiers(client):
         _delete_versions(client, name)
+    if is_backed_up:
+        replication.write(client, name, replication.NOTHING, [], {})
     client.s3("DELETE", name, headers={"x-minio-force-delete": "true"}, attempt="remove it")
 
 

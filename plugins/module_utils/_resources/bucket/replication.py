@@ -88,6 +88,8 @@ _FLAGS = {
 RULE_PREFIX = "site-repl-"
 # The standby's rule for the way back, and its account and policy on the primary.
 RETURN = "oracle1-failback"
+# The rule that minio_backup_site gives a bucket.
+BACKUP = "oracle1-backup-site"
 _LEAST_BANDWIDTH = 100_000_000
 _SECOND = 1_000_000_000
 
@@ -139,7 +141,7 @@ def desired(entries: Sequence[Rule]) -> DesiredRules:
                 )
     rules = [{**rule, "target": targets[_host(rule["target"])]} for rule in wanted.rules]
     present = [entry["target"] for entry in entries if entry.get("state") != "absent"]
-    given = [(_host(_wanted_target(item)), item) for item in present if item.get("secret_key")]
+    given = [(_host(wanted_target(item)), item) for item in present if item.get("secret_key")]
     secrets = {host: item["secret_key"] for host, item in given}
     compared = {
         host for host, item in given if item.get("update_secret") in (None, "when_different")
@@ -165,11 +167,11 @@ def _canonical(entry: Rule) -> dict[str, Any]:
         )
     if problem:
         raise NotPossible(f"replication {rule['id']!r}: {problem}")
-    rule["target"] = _wanted_target(entry["target"])
+    rule["target"] = wanted_target(entry["target"])
     return rule
 
 
-def _wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
+def wanted_target(option: Mapping[str, Any]) -> dict[str, Any]:
     """Validate a replication rule's `target` option. Return only the settings that are set."""
     parts = urlsplit(option["endpoint"])
     is_address = parts.scheme in ("http", "https") and bool(parts.hostname)
@@ -264,8 +266,8 @@ def merge(
 
 
 def _is_managed(rule: Rule) -> bool:
-    """Whether the rule belongs to site replication or to a failover, which remove it themselves."""
-    return rule["id"] == RETURN or rule["id"].startswith(RULE_PREFIX)
+    """Whether the rule belongs to a link, a failover or the backup site, which also remove it."""
+    return rule["id"] in (RETURN, BACKUP) or rule["id"].startswith(RULE_PREFIX)
 
 
 def _unmarked(target: Mapping[str, Any]) -> dict[str, Any]:
@@ -327,6 +329,11 @@ def with_stale_secrets(source: Source, bucket: str, there: There, wanted: Desire
 def in_force(document: bytes | None) -> bool:
     """Whether the replication configuration has an enabled rule."""
     return any(inner(element, "Status") == "Enabled" for element in _elements(document))
+
+
+def only_backs_up(document: bytes | None) -> bool:
+    """Whether the configuration has the rule of minio_backup_site, and no other."""
+    return [inner(element, "ID") for element in _elements(document)] == [BACKUP]
 
 
 def targets(source: Source, bucket: str) -> list[dict[str, Any]]:

@@ -365,7 +365,7 @@ class Bucket(Resource):
         if observed.facts["empty"]:
             client.s3("DELETE", wanted.name, attempt="remove it")
         else:
-            removal.by_force(client, wanted.name)
+            removal.by_force(client, wanted.name, observed.facts["backed_up"])
 
     def names(self, source: Source) -> list[str]:
         root = rules.elements(source.s3("GET", attempt="list the buckets").body)
@@ -401,8 +401,10 @@ def _removal_facts(source: Source, name: str) -> dict[str, Any]:
     """Read whether the bucket is empty, locked or replicated, which can block its removal."""
     empty = facets.is_empty(source, name)
     locked, _retention = facets.read_lock(source, name)
-    replicates = not empty and replication.in_force(FACETS["replication"].read(source, name))
-    return {"empty": empty, "locked": locked, "replicates": replicates}
+    document = None if empty else FACETS["replication"].read(source, name)
+    backed_up = replication.only_backs_up(document)
+    replicates = replication.in_force(document) and not backed_up
+    return {"empty": empty, "locked": locked, "replicates": replicates, "backed_up": backed_up}
 
 
 def _named_principals(after: Mapping[str, Any], observed: Observed | None) -> list[str]:

@@ -8,7 +8,11 @@ minio_recovery_keep: ""
 minio_retrieve_path: ""
 # The time whose versions come back, such as 2026-01-31T13:55+01:00. Empty for now.
 minio_retrieve_time: ""
-# Whether old versions and deleted keys come back, too, as for a lost cluster.
+# Whether the keys that did not exist at that time get a delete marker.
+minio_retrieve_hide_newer: false
+# Set to false to restore a time without the replicas, which may have the only copy of a removed version. Also for rewind.yml.
+minio_retrieve_use_replicas: true
+# Whether old versions and deleted keys come back, too. Also for recover.yml.
 minio_retrieve_history: false
 # For keys of which a replica has a newer version than the cluster: restore or skip. Without it, retrieve.yml lists these keys and stops.
 minio_retrieve_newer: ""

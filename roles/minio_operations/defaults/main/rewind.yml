@@ -1,5 +1,5 @@
 ---
-# Settings of rewind.yml, the point-in-time restore (docs/backup.md).
+# Settings of rewind.yml, the point-in-time restore (docs/restore.md).
 
 # The versioned bucket to restore. minio_rewind_prefix and minio_rewind_key have no default, so that an empty one can be refused.
 minio_rewind_bucket: ""

@@ -77,9 +77,15 @@ __minio_awx_templates:
     survey:
       - {variable: minio_retrieve_path, question: "Which bucket, bucket/prefix/ or bucket/key?"}
       - {variable: minio_retrieve_time, question: "As it was at which time, with a time zone? Empty for now.", default: ""}
-      - {variable: minio_retrieve_history, question: "With all old versions, as for a lost cluster?", choices: *switch, default: "false"}
+      - {variable: minio_retrieve_hide_newer, question: "With a time: hide the keys that did not exist then?", choices: *switch, default: "false"}
+      - {variable: minio_retrieve_history, question: "With all old versions?", choices: *switch, default: "false"}
       - {variable: minio_retrieve_newer, question: "Only if an earlier job has asked: restore or skip the newer versions?", default: ""}
       - &read {variable: minio_recovery_read, question: "Read which bucket, bucket/prefix/ or bucket/key in full? / is all.", default: ""}
+  - name: Recover
+    playbook: recover
+    about: Bring a lost cluster back on new hosts, from the backup site.
+    survey:
+      - {variable: minio_takeover_confirm, question: "To confirm, what is the cluster's name?"}
   - {name: Compare, playbook: compare, about: Compare the buckets with their replicas., survey: [*read]}
   - name: Fail over
     playbook: failover
@@ -123,7 +129,7 @@ __minio_awx_templates:
 # Job templates that change the cluster. They share an instance group that runs one job at a time.
 __minio_awx_serialized:
   [Site, Configure, Restart, Stop, Start, Upgrade, Rotate the CA, Rotate credentials, Replace a drive, Replace a node, Decommission a pool, Rebalance,
-   Add a pool, Remove a pool, Deploy, Restore, Rebuild the site, Fail back, Benchmark]
+   Add a pool, Remove a pool, Deploy, Restore, Recover, Rebuild the site, Fail back, Benchmark]
 
 # Scheduled jobs. Times are in UTC.
 __minio_awx_schedules:

@@ -24,4 +24,5 @@ __minio_resync_sites: "{{ __minio_operations_manifest.site_replication | default
 __minio_resync_peers: "{{ (__minio_resync_rules | map(attribute='target', default={}) + __minio_resync_sites) | selectattr('secret_key', 'defined') }}"
 __minio_resync_targets: >-
   {{ __minio_resync_peers | selectattr('access_key', 'defined') | map('dict2items')
-  | map('selectattr', 'key', 'in', ['endpoint', 'bucket', 'access_key', 'secret_key']) | map('list') | map('items2dict') }}
+  | map('selectattr', 'key', 'in', ['endpoint', 'bucket', 'access_key', 'secret_key']) | map('list') | map('items2dict')
+  + ([__minio_backup_site_account | combine({'ca_content': minio_backup_site.ca | default(none)})] if minio_backup_site else []) }}
