@@ -15,7 +15,8 @@ breaking_changes:
     meanwhile. Stop that client, and run it again. A second run to a time now also restores the keys that have changed since the first.
   - >-
     rewind.yml - has the plan of ``retrieve.yml``, so it also reads the replicas, and prints lines in place of the result of ``bucket_rewind``.
-    It fails for a path without keys. While a replica is down, add ``-e minio_retrieve_use_replicas=false``.
+    It fails for a path without keys, and each of the two refuses the other's variables.
+    While a replica is down, add ``-e minio_retrieve_use_replicas=false``.
   - >-
     With ``deletes: false``, a key whose last version is deleted gets a delete marker on the replica, and ``retrieve.yml`` leaves it out for the path ``/``.
     Name its bucket to bring it back. ``compare.yml`` lists keys that were erased before the update as "only on a replica": pass each on with

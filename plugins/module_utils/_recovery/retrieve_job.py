@@ -14,6 +14,7 @@ import threading
 import time
 import uuid
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime, timezone
 from typing import Any, NamedTuple
 
@@ -162,7 +163,8 @@ class Run:
 
     def _stop(self, number: int, _frame: object) -> None:
         """End the process, which closes the jobs' requests. An exception would await them."""
-        self._other = self._other.like(timeout=1, retries=0)
+        # Not with like(): the interrupted code may hold the lock that such a copy shares.
+        self._other = Client(replace(self._other.connection, timeout=1, retries=0))
         self.__exit__()
         signal.signal(number, signal.SIG_DFL)
         signal.raise_signal(number)

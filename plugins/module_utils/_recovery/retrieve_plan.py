@@ -93,7 +93,7 @@ class Planner:
             key = Key(key.name, key.listed, key.replaced | replaced)
             decide(key)
         if self._reads(key.name):
-            self._add_damaged(key, {version for (_, version), sound in verdicts.items() if sound})
+            self._add_damaged(key, {found[1] for found, is_same in verdicts.items() if is_same})
         return key
 
     def _compare_bytes(self, key: Key) -> dict[tuple[int, str], bool | None]:
