@@ -113,13 +113,15 @@ def test_slips_in_the_setting_change_nothing(backup: Backup) -> None:
         ({"endpoint": "https://a:hidden@backup1"}, "has a password"),
         ({"secret_key": ""}, "has no secret_key"),
         ({"ca": "/etc/ca.crt"}, "is no certificate"),
-        ({"exclude": ["oracle1-backup"]}, "names oracle1-backup, which is no bucket"),
     ):
         for result in (
             backup.result("claim", backup_site=right | wrong),
             applied(backup, backup_site=right | wrong),
         ):
             assert words in result["msg"] and "hidden" not in result["msg"]
+    unknown = right | {"exclude": ["oracle1-backup"]}
+    assert "names oracle1-backup, which is no" in backup.step("claim", backup_site=unknown)
+    assert backup.result("claim", True, backup_site=unknown, takeover="oracle1")["changed"]
     backup.site.mc(1, "admin", "policy", "detach", "s3", "replicate", "--user=replicator")
     policy = {"Effect": "Allow", "Action": ["s3:Get*", "s3:List*", "s3:PutObject"]}
     older = {"name": "older", "policy": {"Statement": [policy | {"Resource": ["arn:aws:s3:::*"]}]}}

@@ -98,7 +98,7 @@ def archived(nodes: Nodes, folder: Path, backup: Backup) -> dict:
         env={**os.environ, "PYTHONPATH": str(ROOT / "plugins/module_utils/_api")},
         check=True,
     )
-    archive = max(folder.glob("*.tar.cms"))
+    archive = max(folder.glob("cluster-*.tar.cms"))
     return {"archive": str(archive), "key": (folder / "key").read_text(), "cluster": "oracle1"}
 
 
@@ -232,7 +232,7 @@ def test_what_has_not_come_back_fails_the_run_at_its_end(saved: Saved, tmp_path:
         assert is_back(saved, new)
 
 
-def test_backup_with_problems_fails_the_run_and_is_restored_again(saved: Saved, tmp_path) -> None:
+def test_backup_is_restored_again_only_after_problems(saved: Saved, tmp_path) -> None:
     right = {
         "takeover": "oracle1",
         "archive_key": saved.restore["key"],
@@ -248,6 +248,10 @@ def test_backup_with_problems_fails_the_run_and_is_restored_again(saved: Saved, 
     assert step("settings")["archive"]
     assert not step("loaded", problems=[f"bucket {NAME} replication: an old key"])["failure"]
     assert not step("settings")["archive"]
+    assert not step("settings", archive=saved.restore["archive"])["archive"]
+    time.sleep(1)
+    other = archived(saved.backup.cluster, tmp_path, saved.backup)["archive"]
+    assert "For another backup" in saved.backup.step("settings", **right, archive=other)
 
 
 def test_drill_sends_nothing_to_the_real_systems(saved: Saved, tmp_path: Path) -> None:

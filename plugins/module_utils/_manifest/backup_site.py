@@ -88,11 +88,6 @@ class BackupSite:
             )
         entries = {entry["name"]: entry for entry in manifest.get("buckets") or ()}
         versioned = _versioned(client)
-        if unknown := set(self.exclude) - versioned.keys() - entries.keys() if planned else ():
-            raise NotPossible(
-                f"minio_backup_site.exclude names {min(unknown)}, which is no bucket of the "
-                "manifest or of the cluster: correct the name, or remove it"
-            )
         for name, entry in entries.items() if planned else ():
             if entry.get("state") == "absent" or entry.get("versioning") == "suspended":
                 versioned[name] = False
@@ -101,6 +96,15 @@ class BackupSite:
         others = {*self.exclude, RECORDS, ARCHIVES, "oracle1-verify"}
         others |= {name for name, entry in entries.items() if self._has_written_rule(entry)}
         return sorted(name for name in versioned.keys() - others if versioned[name])
+
+    def check_exclude(self, client: Client, manifest: Manifest) -> None:
+        """A misspelt name would send its bucket there."""
+        unknown = set(self.exclude) - {entry["name"] for entry in manifest.get("buckets") or ()}
+        if unknown := unknown and unknown - set(BUCKET.names(client)):
+            raise NotPossible(
+                f"minio_backup_site.exclude names {min(unknown)}, which is no bucket of the "
+                "manifest or of the cluster: correct the name, or remove it"
+            )
 
     def _has_written_rule(self, entry: Mapping[str, Any]) -> bool:
         return any(

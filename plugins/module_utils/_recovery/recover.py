@@ -48,7 +48,14 @@ def settings(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     record, done = _progress(client) if is_up else ("", set())
     if LOADED in done:
         created = "".join(done - {LOADED})
-        return {"report": [f"An earlier run has restored the settings of {created}."]}
+        said = f"An earlier run has restored the settings of {created}."
+        is_chosen = params["archive"] or params["time"]
+        if is_chosen and _created(_archive(client, deployment(client), params)[1]) != created:
+            raise NotPossible(
+                f"{said} Nothing was changed. For another backup, run destroy.yml with the data "
+                "first. For only the objects of a time, run retrieve.yml with minio_retrieve_path=/"
+            )
+        return {"report": [said]}
     if is_up and not done and (used := filled(client, buckets(client))):
         raise NotPossible(
             f"this cluster is not new: it has objects in {some(used, len(used))}. No backup was "
@@ -60,7 +67,7 @@ def settings(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     sources = Archives(client, params).sources() if has_site else {}
     _refuse_beside_the_old(client, own, sources)
     path, archive = _archive(client, own, params)
-    created = listed_time(datetime.fromtimestamp(archive.about["created"], timezone.utc))
+    created = _created(archive)
     listed = {entry["name"] for entry in manifest.get("buckets") or ()}
     listed |= {
         name
@@ -80,6 +87,10 @@ def settings(client: Client, manifest: Manifest, params: Mapping[str, Any]) -> d
     if gone := sorted(sources.keys() - listed - {*later, *archive.buckets}):
         report.append(f"The cluster had removed these, which stay on the site: {', '.join(gone)}.")
     return {"archive": path, "report": report, "changes": ["recovery begun"] * begins}
+
+
+def _created(archive: Archive) -> str:
+    return listed_time(datetime.fromtimestamp(archive.about["created"], timezone.utc))
 
 
 def _refuse_beside_the_old(client: Client, own: str, sources: Mapping[str, Any]) -> None:

@@ -258,6 +258,9 @@ def _with_backup_site(
             raise
         return manifest, None  # The cluster is not installed yet.
     creates = action == "claim" and not client.connection.drill
+    # The successor of a lost cluster does not have its unlisted buckets yet.
+    if creates and not params["takeover"]:
+        site.check_exclude(client, manifest)
     return site.with_rules(manifest, names), names if creates else None
 
 
