@@ -73,6 +73,7 @@ module: venv  ## Scaffold a new module: make module NAME=quota
 
 reference: venv  ## Generate the reference, the roles' READMEs and the dashboards
 	@$(RUN) python docs/generate.py
+	@$(RUN) python -c "from tests import results; results.show()"
 
 release: venv  ## Release the version in galaxy.yml: freeze its patches, write the changelog, build the archive
 	@$(RUN) python -m patches.tools.release

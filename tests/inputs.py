@@ -19,6 +19,11 @@ import yaml
 from tests.suites import RECORDED, REPOSITORY, ROOT
 
 RECORD = "tests/results.json"
+# The page that shows the record, and its table.
+PAGE = "docs/reference/untested.md"
+TABLE = re.compile(rb"(?m)^\| suite \| result \|.*\n(?:\|.*\n)*")
+# Other libraries void every result.
+LOCK = ".config/requirements.lock"
 CODE_BLOCK = re.compile(rb"^ *```.*?^ *```|^ {4,}\S[^\n]*", re.M | re.S)
 BUILD_FIELDS = ("component", "release", "version", "tagged", "commit", "build", "downloads")
 
@@ -89,7 +94,8 @@ def _content(path: str) -> bytes:
     file = ROOT / path
     if file.is_symlink():
         return os.fsencode(os.readlink(file))
-    return file.read_bytes() if file.exists() else b""
+    content = file.read_bytes() if file.exists() else b""
+    return TABLE.sub(b"", content) if path == PAGE else content
 
 
 def of(name: str) -> dict[str, bytes]:
@@ -99,10 +105,24 @@ def of(name: str) -> dict[str, bytes]:
     return {path: counted(path, _content(path)) for path in files() if name in owners(path)}
 
 
+def version() -> str:
+    return yaml.safe_load(_content("galaxy.yml"))["version"]
+
+
+def commit() -> str:
+    """Return the checked-out commit, with a "+" if the work tree differs from it."""
+    changed = _paths("diff", "-z", "--name-only", "HEAD")
+    changed |= _paths("ls-files", "-z", "--others", "--exclude-standard")
+    if PAGE in changed and TABLE.sub(b"", _git("show", f"HEAD:{PAGE}")) == _content(PAGE):
+        changed.remove(PAGE)
+    return _git("rev-parse", "HEAD").decode()[:8] + "+" * bool(changed)
+
+
 def fingerprint(name: str) -> str:
-    """Return a hash of the suite's commands and files, or "" in a tree without Git."""
+    """Hash the suite's commands and files, the lock file and the version. "" without Git."""
     suite = RECORDED[name]
     digest = hashlib.sha256(repr((suite.commands, suite.marks)).replace(str(ROOT), "").encode())
+    digest.update(version().encode() + _content(LOCK))
     for path, content in sorted(of(name).items()):
         executable = b"%d" % os.access(ROOT / path, os.X_OK)
         digest.update(os.fsencode(path) + executable + hashlib.sha256(content).digest())

@@ -19,7 +19,7 @@ import time
 from typing import Any
 
 from tests import inputs
-from tests.suites import EXTENDED, OTHERS, RELEASE, ROOT, SERVER
+from tests.suites import EXTENDED, OTHERS, RECORDED, RELEASE, REPOSITORY, ROOT, SERVER
 
 PATH = ROOT / inputs.RECORD
 # The suites that a release must pass, with their minutes in sequence on two idle cores.
@@ -31,11 +31,13 @@ def read() -> dict[str, dict[str, Any]]:
 
 
 def write(
-    name: str, fingerprint: str, passed: bool, seconds: float, files: dict[str, float]
+    name: str, fingerprint: str, commit: str, passed: bool, seconds: float, files: dict[str, float]
 ) -> None:
-    """Replace a suite's entry. `files` has the seconds of each test file."""
+    """Replace a suite's entry, also in the manual. `files` has the seconds of each test file."""
     entry = {
         "inputs": fingerprint,
+        "commit": commit,
+        "version": inputs.version(),
         "passed": passed,
         "ended": time.strftime("%Y-%m-%dT%H:%MZ", time.gmtime()),
         "machine": f"{platform.machine()}, {os.cpu_count()} cores, load {os.getloadavg()[2]:.0f}",
@@ -50,6 +52,28 @@ def write(
             json.dumps(dict(sorted((read() | {name: entry}).items())), indent=1) + "\n"
         )
         draft.replace(PATH)
+        show()
+
+
+def show() -> None:
+    (ROOT / inputs.PAGE).write_bytes(page())
+
+
+def page() -> bytes:
+    """Return the manual's page with a table of today's record. CI runs the suites that it omits."""
+    record = read()
+    rows = ["| suite | result | date | commit | version |", "|---|---|---|---|---|"]
+    names = sorted(RECORDED.keys() - REPOSITORY.keys())
+    rows += [f"| `{name}` | never run | | | |" for name in names if name not in record]
+    for name in sorted(
+        (name for name in names if name in record),
+        key=lambda name: (record[name]["passed"], record[name]["ended"]),
+    ):
+        entry = record[name]
+        cells = ("passed" if entry["passed"] else "failed", entry["ended"][:10], entry["commit"])
+        rows.append(f"| `{name}` | {' | '.join(cells)} | {entry['version']} |")
+    table = "".join(f"{row}\n" for row in rows).encode()
+    return inputs.TABLE.sub(lambda _found: table, (ROOT / inputs.PAGE).read_bytes())
 
 
 def state(name: str) -> str:

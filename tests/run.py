@@ -107,7 +107,7 @@ def run_suite(name: str, pending: bool) -> Outcome:
     # Every commit outdates the suites of the whole repository. Recording each of their runs would put the record into every diff.
     recorded = name in RECORDED and (pending or name not in REPOSITORY)
     tested = inputs.fingerprint(name) if recorded and not any(map(os.getenv, VARIANTS)) else ""
-    start = time.monotonic()
+    commit, start = inputs.commit(), time.monotonic()
     with ThreadPoolExecutor(len(suite.commands)) as pool:
         ended = list(pool.map(functools.partial(run_command, name), suite.commands))
     seconds = time.monotonic() - start
@@ -124,7 +124,7 @@ def run_suite(name: str, pending: bool) -> Outcome:
         f"{name:<26} {outcome.passed:>5} passed {outcome.failed:>4} failed {seconds:>7.0f} s"
     )
     if tested and tested == inputs.fingerprint(name):
-        results.write(name, tested, not outcome.failed, seconds, outcome.files)
+        results.write(name, tested, commit, not outcome.failed, seconds, outcome.files)
     elif tested:
         outcome.row += "  not recorded: its inputs changed while it ran"
     return outcome

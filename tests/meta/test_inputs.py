@@ -11,7 +11,7 @@ import pytest
 
 from tests import inputs, results
 from tests.meta import repository
-from tests.suites import EXTENDED, RECORDED, SERVER
+from tests.suites import RECORDED, REPOSITORY, SERVER
 
 CATALOGUE = "roles/minio_cluster/files/releases.yml"
 
@@ -70,12 +70,23 @@ def test_prose_voids_no_result(path, start, counts):
     assert (inputs.counted(path, changed.encode()) != inputs.counted(path, text.encode())) == counts
 
 
-def test_manual_lists_exactly_the_extended_suites_that_have_not_passed():
-    listed = (
-        set(re.findall(r"`([\w-]+)`", repository.text("docs/reference/untested.md")))
-        & EXTENDED.keys()
-    )
-    passed = {name for name, entry in results.read().items() if entry["passed"]}
-    assert listed == EXTENDED.keys() - passed, (
-        "update docs/reference/untested.md, and the pages that claim it"
-    )
+@pytest.mark.parametrize("path", [inputs.LOCK, "galaxy.yml"])
+def test_other_libraries_or_another_version_void_every_result(path, monkeypatch):
+    before, content = inputs.fingerprint("molecule-rocky9-short"), inputs._content
+
+    def changed(name):
+        return content(name) + b"\nversion: 99.0.0\n" * (name == path)
+
+    monkeypatch.setattr(inputs, "_content", changed)
+    assert inputs.fingerprint("molecule-rocky9-short") != before
+
+
+def test_manual_shows_each_suite_with_its_commit():
+    page = repository.text(inputs.PAGE)
+    assert page == results.page().decode(), "run `make reference`"
+    assert all(f"\n| `{name}` | " in page for name in RECORDED.keys() - REPOSITORY.keys())
+    assert all(re.fullmatch(r"[0-9a-f]{8}\+?", one["commit"]) for one in results.read().values())
+
+
+def test_recorded_run_voids_no_result():
+    assert b"`molecule-full` | " not in inputs.of("meta")[inputs.PAGE]

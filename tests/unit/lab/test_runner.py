@@ -35,7 +35,7 @@ SCENARIOS = ["one", "two", "three"]
 
 @pytest.fixture(name="checkout")
 def fixture_checkout(tmp_path):
-    for name in ("tests", "build", "roles", "docs", "molecule/one"):
+    for name in ("tests", "build", "roles", "docs/reference", "molecule/one"):
         (tmp_path / name).mkdir(parents=True)
     for name in ("__init__", "run", "suites", "inputs", "results"):
         shutil.copy(ROOT / f"tests/{name}.py", tmp_path / "tests")
@@ -44,6 +44,8 @@ def fixture_checkout(tmp_path):
     (tmp_path / "tests/owners.yml").write_text(OWNERS)
     (tmp_path / "molecule/one/test_one.py").touch()
     (tmp_path / "docs/guide.md").write_text("Run this:\n\n    make\n")
+    (tmp_path / "docs/reference/untested.md").write_text("| suite | result |\n")
+    (tmp_path / "galaxy.yml").write_text("version: 1.0.0\n")
     (tmp_path / ".gitignore").write_text("build\n__pycache__\n")
     (tmp_path / "build/molecule").write_text(MOLECULE)
     (tmp_path / "build/molecule").chmod(0o755)
@@ -209,3 +211,20 @@ def test_record_has_the_seconds_of_each_test_file(checkout):
     run(checkout, one=junit(case % "" + case % ".TestInAClass"))
     record = json.loads((checkout / "tests/results.json").read_text())
     assert record["molecule-one"]["files"] == {"molecule/one/test_one.py": 5}
+
+
+def test_record_and_manual_name_the_commit_of_each_run(checkout):
+    git = ["git", "-C", checkout, "-c", "user.name=tests", "-c", "user.email=tests@example.com"]
+    subprocess.run([*git, "add", "."], check=True)
+    subprocess.run([*git, "commit", "-qm", "all"], check=True)
+    commit = subprocess.check_output([*git, "rev-parse", "HEAD"], text=True)[:8]
+    run(checkout, two="touch new; false")
+    rows = (checkout / "docs/reference/untested.md").read_text().splitlines()[2:]
+    cells = [[cell.strip(" `") for cell in row.split("|")[1:-1]] for row in rows]
+    assert {name: (result, at) for name, result, _date, at, _version in cells} == {
+        "molecule-one": ("passed", commit),
+        "molecule-two": ("failed", commit),
+        "molecule-three": ("passed", f"{commit}+"),
+        "molecule-four": ("never run", ""),
+        "molecule-five": ("never run", ""),
+    }
