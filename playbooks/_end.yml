@@ -10,7 +10,7 @@
       ansible.builtin.debug:
         msg: "{{ __minio_pending }}"
       vars:
-        __minio_pending: "{{ __minio_run | oracle1.minio.members_waiting(hostvars) if __minio_run is defined else [] }}"
+        __minio_pending: "{{ lookup('oracle1.minio.model').waiting }}"
       run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
       when: __minio_pending | length > 0
       tags: [always]

@@ -130,4 +130,4 @@
 - name: Show the capacity and the next step
   ansible.builtin.import_playbook: _capacity.yml
   vars:
-    __minio_topology_freed: "{{ (__minio_topology | oracle1.minio.pool_change(__minio_topology_cluster.info, 'remove')).dropped }}"
+    __minio_topology_freed: "{{ (__minio.topology | oracle1.minio.pool_change(__minio_topology_cluster.info, 'remove')).dropped }}"

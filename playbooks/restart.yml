@@ -21,7 +21,7 @@
         name: oracle1.minio.minio_server
         tasks_from: restart
       vars:
-        __minio_server_is_maintenance: true
+        __minio_server_request: {restart_all: true, is_maintenance: true}
       tags: [restart]
 
 - name: Put OS updates into effect

@@ -74,7 +74,7 @@ molecule-full:
   - roles/minio_{backup,cluster,grafana,host,lb,prometheus,server,tls,watchdog}/*
   - plugins/module_utils/{_converge,_facts}/*
   - plugins/module_utils/_node/{control,health,lb_drain,process,readiness,restart,trial}.py
-  - plugins/plugin_utils/{_controller,_host,_monitoring,_secrets,_server,_tls}/*
+  - plugins/plugin_utils/{_controller,_host,_model,_monitoring,_secrets,_server,_tls}/*
   - plugins/{action,modules}/host*.py
   - plugins/modules/{lb_drain,port_probe,server_*}.py
   - plugins/lookup/*

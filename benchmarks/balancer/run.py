@@ -41,13 +41,7 @@ BALANCER = DEFINITION["hosts"]["lb1"]["address"]
 SIZES = {"16 KiB": 16 << 10, "1 MiB": 1 << 20, "4 MiB": 4 << 20, "64 MiB": 64 << 20}
 USER, PASSWORD, BUCKET = "benchmark", "benchmark-only-here", "bench"
 # Variables that replace nginx's exploit-blocking rules (docs/security.md) with one rule that never matches, to measure the rules' cost.
-WITHOUT_RULES = {
-    "bare": {
-        "__minio_lb_rules": [
-            {"name": "none", "looks_at": "$request_method", "expressions": ["^NONE$"]}
-        ]
-    }
-}
+WITHOUT_RULES = {"bare": {"__minio_lb_rules_file": str(HERE / "no_rules.yml")}}
 UNIT = """[Service]
 Type=notify
 User=minio-user

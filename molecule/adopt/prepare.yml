@@ -17,7 +17,7 @@
         name: oracle1.minio.minio_server
         tasks_from: release
       vars:
-        __minio_release_architectures: ["{{ __minio_architecture }}"]
+        __minio_release_architectures: ["{{ __minio.architecture }}"]
         __minio_release_components: [server]
         minio_release: RELEASE.2025-09-07T16-13-09Z
         minio_release_source: build

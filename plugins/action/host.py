@@ -1,8 +1,9 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action plugin of oracle1.minio.host, which adds package installation to the module.
+"""Action plugin of oracle1.minio.host, which adds templates and package installation to the module.
 
+_model/files.py describes what an entry of `files` may have here.
 If the module reports missing packages, the plugin installs them and runs the module again.
 """
 
@@ -11,6 +12,9 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.files import filled, listed
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.model import Model
 
 PACKAGES = ("packages", "name")
 
@@ -22,7 +26,10 @@ class ActionModule(ActionBase):
         self, tmp: str | None = None, task_vars: dict[str, Any] | None = None
     ) -> dict[str, Any]:
         result = super().run(tmp, task_vars)
-        result.update(self._execute_module(task_vars=task_vars))
+        model, arguments = Model(task_vars or {}, self._templar), dict(self._task.args)
+        if "files" in arguments:
+            arguments["files"] = [filled(file, model) for file in listed(arguments["files"], model)]
+        result.update(self._execute_module(module_args=arguments, task_vars=task_vars))
         if not result.get("missing") or self._task.check_mode or result.get("failed"):
             return result
         task = self._task.copy()
@@ -42,9 +49,7 @@ class ActionModule(ActionBase):
         if package.get("failed"):
             return {**result, **package}
         rest = self._execute_module(
-            module_args={
-                key: value for key, value in self._task.args.items() if key not in PACKAGES
-            },
+            module_args={key: value for key, value in arguments.items() if key not in PACKAGES},
             task_vars=task_vars,
         )
         # Take `changed` from ansible.builtin.package, which alone knows if it installed anything.

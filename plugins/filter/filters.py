@@ -9,119 +9,109 @@ host. So there is one small file, which imports a filter's code when the filter 
 
 from __future__ import annotations
 
-from importlib import import_module
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
-PLUGINS = "ansible_collections.oracle1.minio.plugins."
+lazy from ansible_collections.oracle1.minio.plugins.module_utils._common import denies
+lazy from ansible_collections.oracle1.minio.plugins.module_utils._node import change_log
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._adoption import inventory
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._controller import awx, preload
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._host import files, quoting
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._host import plan as host_plan
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._manifest import (
+    client_files,
+    credentials,
+    parts,
+)
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._monitoring import (
+    grafana,
+    plan,
+    prometheus,
+    silences,
+)
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._network import (
+    addresses,
+    lb_layout,
+    vpn,
+)
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._server import (
+    node,
+    releases,
+    restart_plan,
+)
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._tls import issuing
+lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import (
+    capacity,
+    drive_plan,
+    maintenance,
+    pool_content,
+    pools,
+    replacement,
+)
 
-# Filter name -> the Python function that implements it. The function's docstring explains the
-# filter; <name>.yml has the text for ansible-doc.
-FILTERS = {
-    "adoption": "plugin_utils._adoption.inventory.adoption",
-    "advisories": "plugin_utils._server.releases.advisories",
-    "alertmanager": "plugin_utils._monitoring.prometheus.alertmanager",
-    "awx_credential_type": "plugin_utils._controller.awx.credential_type",
-    "awx_inputs": "plugin_utils._controller.awx.inputs",
-    "awx_job_problems": "plugin_utils._controller.awx.job_problems",
-    "awx_missing": "plugin_utils._controller.awx.missing",
-    "awx_problems": "plugin_utils._controller.awx.problems",
-    "awx_survey": "plugin_utils._controller.awx.survey",
-    "awx_sync_errors": "plugin_utils._controller.awx.sync_errors",
-    "bcrypt": "plugin_utils._monitoring.prometheus.bcrypt_hash",
-    "blocking_changes": "plugin_utils._server.restart_plan.blocking",
-    "by_family": "plugin_utils._network.addresses.by_family",
-    "change_table": "module_utils._node.change_log.table",
-    "client_addresses": "plugin_utils._network.addresses.client_addresses",
-    "client_files": "plugin_utils._manifest.credentials.folders",
-    "credentials": "plugin_utils._manifest.credentials.selected",
-    "drive_content": "plugin_utils._topology.replacement.check_content",
-    "drive_replacement": "plugin_utils._topology.replacement.plan_replacement",
-    "entry_address": "plugin_utils._network.addresses.entry_address",
-    "files_in": "plugin_utils._host.files.files_in",
-    "fixed_faults": "plugin_utils._topology.maintenance.fixed_faults",
-    "grafana_api_url": "plugin_utils._monitoring.grafana.api_url",
-    "grafana_dashboards": "plugin_utils._monitoring.grafana.dashboards",
-    "grafana_prometheus_url": "plugin_utils._monitoring.grafana.prometheus_url",
-    "grafana_state": "plugin_utils._monitoring.grafana.state",
-    "heal_report": "plugin_utils._topology.maintenance.heal_report",
-    "healer_files": "plugin_utils._server.node.healer_files",
-    "host_addresses": "plugin_utils._network.addresses.gathered_addresses",
-    "host_certificates": "plugin_utils._tls.private_ca.host_certificates",
-    "host_due_tasks": "plugin_utils._host.plan.due_tasks",
-    "host_facts_query": "plugin_utils._host.plan.facts_query",
-    "host_firewall": "plugin_utils._host.plan.firewall",
-    "host_is_member": "plugin_utils._host.plan.is_member",
-    "host_services": "plugin_utils._host.plan.services",
-    "integrity_faults": "plugin_utils._server.releases.integrity_faults",
-    "lacking_fixes": "plugin_utils._server.releases.lacking_fixes",
-    "lb_layout": "plugin_utils._network.lb_layout.layout",
-    "lb_node_status": "plugin_utils._network.lb_layout.node_status",
-    "lb_up_to": "plugin_utils._network.lb_layout.up_to",
-    "lb_vrrp": "plugin_utils._network.lb_layout.vrrp",
-    "literal": "plugin_utils._adoption.inventory.literal",
-    "lockouts": "module_utils._common.denies.lockouts",
-    "manifest": "plugin_utils._manifest.parts.merged",
-    "manifest_accounts": "plugin_utils._manifest.parts.accounts",
-    "manifest_problems": "plugin_utils._manifest.parts.problems",
-    "members": "plugin_utils._topology.members.survey",
-    "members_record": "plugin_utils._topology.members.record",
-    "members_waiting": "plugin_utils._topology.members.waiting",
-    "mount_unit": "plugin_utils._topology.drive_plan.mount_unit",
-    "ordered_pools": "plugin_utils._topology.members.ordered",
-    "own_networks": "plugin_utils._network.addresses.own_networks",
-    "peer_address": "plugin_utils._network.addresses.peer_address",
-    "pool_change": "plugin_utils._topology.pools.change",
-    "pool_left": "plugin_utils._topology.pool_content.left",
-    "pool_room": "plugin_utils._topology.capacity.pool_room",
-    "preflight": "plugin_utils._preflight.hosts.check",
-    "preflight_addresses": "plugin_utils._preflight.addresses.check_facts",
-    "preflight_peers": "plugin_utils._preflight.addresses.peers",
-    "preflight_report": "plugin_utils._preflight.hosts.report",
-    "preflight_variables": "plugin_utils._preflight.variables.check_all",
-    "preload": "plugin_utils._controller.preload.preload",
-    "prometheus": "plugin_utils._monitoring.prometheus.config",
-    "prometheus_collector": "plugin_utils._monitoring.plan.collector",
-    "prometheus_plan": "plugin_utils._monitoring.plan.plan",
-    "prometheus_removal": "plugin_utils._monitoring.plan.removal",
-    "prometheus_targets": "plugin_utils._monitoring.plan.targets",
-    "quoted": "plugin_utils._host.quoting.quoted",
-    "release_builds": "plugin_utils._server.releases.builds",
-    "release_rules": "plugin_utils._server.releases.rules",
-    "same_mount": "plugin_utils._topology.maintenance.same_mount",
-    "server_binary": "plugin_utils._server.node.majority_binary",
-    "server_checks": "plugin_utils._server.node.restart_checks",
-    "server_drive_files": "plugin_utils._server.node.drive_files",
-    "server_drives": "plugin_utils._topology.drive_plan.plan_drives",
-    "server_empty_drives": "plugin_utils._server.node.empty_drives",
-    "server_environment": "module_utils._common.envfile.lines",
-    "server_old_releases": "plugin_utils._server.node.old_releases",
-    "server_plan": "plugin_utils._server.restart_plan.plan",
-    "server_routing_is_current": "plugin_utils._server.node.routing_is_current",
-    "set_margins": "plugin_utils._topology.replacement.margins",
-    "silences": "plugin_utils._monitoring.silences.due",
-    "site_region": "plugin_utils._manifest.client_files.site_region",
-    "split_names": "plugin_utils._topology.maintenance.split_names",
-    "table": "plugin_utils._common.tables.table",
-    "tls_names": "plugin_utils._tls.issuing.subject_alt_names",
-    "tls_status": "plugin_utils._tls.issuing.certificate_status",
-    "topology": "plugin_utils._topology.topology.plan",
-    "unpatched_nodes": "plugin_utils._topology.maintenance.unpatched_nodes",
-    "upgrade": "plugin_utils._server.releases.upgrade",
-    "upgrades": "plugin_utils._server.releases.upgrades",
-    "url": "plugin_utils._network.addresses.url",
-    "vpn_hosts": "plugin_utils._network.addresses.vpn_hosts",
-    "wireguard": "plugin_utils._network.vpn.config",
+type Filter = Callable[..., Any]
+
+# The function's docstring explains a filter, and NAME.yml has the text for ansible-doc.
+FILTERS: dict[str, Callable[[], Filter]] = {
+    "adoption": lambda: inventory.adoption,
+    "advisories": lambda: releases.advisories,
+    "awx_credential_type": lambda: awx.credential_type,
+    "awx_inputs": lambda: awx.inputs,
+    "awx_job_problems": lambda: awx.job_problems,
+    "awx_missing": lambda: awx.missing,
+    "awx_problems": lambda: awx.problems,
+    "awx_survey": lambda: awx.survey,
+    "awx_sync_errors": lambda: awx.sync_errors,
+    "bcrypt": lambda: prometheus.bcrypt_hash,
+    "blocking_changes": lambda: restart_plan.blocking,
+    "by_family": lambda: addresses.by_family,
+    "change_table": lambda: change_log.table,
+    "client_files": lambda: credentials.folders,
+    "credentials": lambda: credentials.selected,
+    "drive_content": lambda: replacement.check_content,
+    "drive_replacement": lambda: replacement.plan_replacement,
+    "files_in": lambda: files.files_in,
+    "fixed_faults": lambda: maintenance.fixed_faults,
+    "grafana_api_url": lambda: grafana.api_url,
+    "grafana_dashboards": lambda: grafana.dashboards,
+    "grafana_state": lambda: grafana.state,
+    "heal_report": lambda: maintenance.heal_report,
+    "host_is_member": lambda: host_plan.is_member,
+    "lb_layout": lambda: lb_layout.layout,
+    "lb_up_to": lambda: lb_layout.up_to,
+    "literal": lambda: inventory.literal,
+    "lockouts": lambda: denies.lockouts,
+    "manifest": lambda: parts.merged,
+    "manifest_accounts": lambda: parts.accounts,
+    "manifest_problems": lambda: parts.problems,
+    "mount_unit": lambda: drive_plan.mount_unit,
+    "own_networks": lambda: addresses.own_networks,
+    "peer_address": lambda: addresses.peer_address,
+    "pool_change": lambda: pools.change,
+    "pool_left": lambda: pool_content.left,
+    "pool_room": lambda: capacity.pool_room,
+    "preload": lambda: preload.preload,
+    "prometheus_removal": lambda: plan.removal,
+    "quoted": lambda: quoting.quoted,
+    "same_mount": lambda: maintenance.same_mount,
+    "server_old_releases": lambda: node.old_releases,
+    "set_margins": lambda: replacement.margins,
+    "silences": lambda: silences.due,
+    "site_region": lambda: client_files.site_region,
+    "split_names": lambda: maintenance.split_names,
+    "tls_status": lambda: issuing.certificate_status,
+    "unpatched_nodes": lambda: maintenance.unpatched_nodes,
+    "upgrade": lambda: releases.upgrade,
+    "upgrades": lambda: releases.upgrades,
+    "url": lambda: addresses.url,
+    "wireguard": lambda: vpn.config,
 }
 
 
-def imported_when_called(place: str) -> Callable[..., Any]:
-    def call(*arguments: Any, **options: Any) -> Any:
-        module, _dot, function = place.rpartition(".")
-        return getattr(import_module(PLUGINS + module), function)(*arguments, **options)
-
-    return call
+def imported_when_called(function: Callable[[], Filter]) -> Filter:
+    return lambda *arguments, **options: function()(*arguments, **options)
 
 
 class FilterModule:
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        return {name: imported_when_called(place) for name, place in FILTERS.items()}
+    def filters(self) -> dict[str, Filter]:
+        return {name: imported_when_called(function) for name, function in FILTERS.items()}

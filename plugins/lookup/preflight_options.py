@@ -15,13 +15,7 @@ description:
   - Internal. For the roles of this collection, not for your playbooks.
   - Evaluates the host's C(minio_*) variables and C(ansible_host).
   - The result contains secrets, so a task that uses it needs C(no_log).
-  - The role P(oracle1.minio.minio_preflight#role) passes the result to
-    P(oracle1.minio.preflight_variables#filter).
 options:
-  role:
-    description: Return only the variables that this role declares, as one dictionary by name.
-    type: str
-    version_added: 1.2.0
   duplicates:
     description: Return only C(problems) and C(warnings) about variables that one level of the
       inventory defines twice.
@@ -31,9 +25,6 @@ options:
     description: Return only this variable. The answer to a survey in AWX stays text.
     type: str
     version_added: 1.4.0
-seealso:
-  - plugin: oracle1.minio.preflight_variables
-    plugin_type: filter
 """
 
 EXAMPLES = r"""
@@ -61,7 +52,6 @@ from ansible import context
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.specs import specs
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.written import (
     answer,
     duplicates,
@@ -98,8 +88,6 @@ class LookupModule(LookupBase):
             return [
                 answer(self._loader, context.CLIARGS.get("extra_vars", ()), name, resolved[name])
             ]
-        if kwargs.get("role"):
-            return [{name: resolved[name] for name in specs()[kwargs["role"]]}]
         found = collect(resolved, written)
         if generations.GENERATIONS in found["values"]:
             merged = generations.merged(written, self._templar, self._loader)

@@ -79,6 +79,8 @@ options:
     description:
       - Files to manage. They are applied in order, so a file can be validated against an earlier
         one. If validation fails, that file and all later ones are not written.
+      - The action plugin also takes C(src), C(template) and C(secret_template), which name a file
+        of the role, and C(only_with), C(unless) and C(each), which name a property of the model.
     type: list
     elements: dict
     default: []

@@ -115,8 +115,12 @@ checks:
     name:
       description: Name of the check.
       type: str
+    status:
+      description: V(ok), V(warning) or V(failed).
+      type: str
+      version_added: 3.0.0
     ok:
-      description: Whether the check passed.
+      description: Whether the check passed, perhaps with a warning.
       type: bool
     detail:
       description: The observed value, or the reason for the failure.
@@ -146,6 +150,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._operations import (
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.verify import (
     Expected,
+    check,
     check_accounts,
     check_damage,
     check_info,
@@ -229,7 +234,7 @@ def main() -> None:
         checks.append(round_trip(client, params["bucket"]))
     except Problem as error:
         detail = "; ".join([*protection.no_holder(params["probes"]), str(error)])
-        checks.append({"name": "admin API", "ok": False, "detail": detail})
+        checks.append(check("admin API", [detail], ""))
     checks = tolerate(checks, params["warn_only"])
     if params["report"]:
         with open(params["report"], "w", encoding="utf-8") as report:

@@ -14,12 +14,12 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 from typing import Any
-from unittest import mock
 
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import lookup_loader
 from ansible.template import Templar, trust_as_template
 
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.files import filled, listed
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.model import Model
 from tests.meta.repository import ROOT
 
 Data = Mapping[str, Any]
@@ -82,6 +82,8 @@ def _walk(items: list[Data], role: str, outer: tuple[Data, ...]) -> Iterator[Tas
                 yield from _walk(item.get(part, []), role, path)
         elif module.endswith("_role") and re.fullmatch(r"oracle1\.minio\.\w+", args["name"]):
             yield from _role(args["name"], args.get("tasks_from", "main"), path)
+        elif (module, args.get("file")) == ("meta", "end_role"):
+            outer = (*outer, {"when": f"not ({item['when']})"})
         elif not args.get("file", "").endswith(".yml"):
             yield Task(module, args, role, path)
         elif "{{" not in args["file"]:
@@ -123,28 +125,32 @@ def holds(conditions: Any, variables: Data) -> bool:
     )
 
 
+def model(variables: Data) -> Model:
+    return Model(variables, Templar(LOADER, variables))
+
+
+def arguments(task: Task, variables: Data) -> Any:
+    """The options that the task's module gets."""
+    given = render(task.args, variables)
+    if task.module == "host" and "files" in given:
+        cluster = model(variables)
+        given["files"] = [filled(file, cluster) for file in listed(given["files"], cluster)]
+    return given
+
+
 def written(task: Task, variables: Data, path: str) -> Iterator[Any]:
     """The content that a task of the module `host` gives to a file."""
-    given = {**variables, "files": task.args.get("files", []), "path": path}
-    deferred: list[Data] = []
-
-    def defer(_lookup: Any, terms: list[str], variables: Data, **options: Any) -> list[str]:
-        """Leave a placeholder, so that the templates of other files are not rendered."""
-        deferred.append({"src": terms[0], "options": json.loads(json.dumps(options))})
-        return [f"<template {len(deferred) - 1}>"]
-
-    with mock.patch.object(type(lookup_loader.get("oracle1.minio.template")), "run", defer):
-        files = evaluate("files | selectattr('path', 'eq', path)", given)
-    for file in files:
-        text = file.get("content") or file.get("secret") or json.dumps(file)
-        yield re.sub(
-            r"<template (\d+)>", lambda hit: template(variables, **deferred[int(hit[1])]), text
-        )
+    cluster = model(variables)
+    for entry in listed(render(task.args.get("files", []), variables), cluster):
+        if entry["path"] == path:
+            file = filled(entry, cluster)
+            yield file.get("content") or file.get("secret") or json.dumps(file)
 
 
-def template(variables: Data, src: str, options: Data) -> str:
-    given = {**variables, "src": src, "options": options}
-    return evaluate("lookup('oracle1.minio.template', src, **options)", given)
+class Hosts(dict[str, Data]):
+    """Stands in for `hostvars`."""
+
+    raw_get = dict.__getitem__
 
 
 class HostVars(Mapping[str, Any]):
@@ -200,7 +206,7 @@ class Run:
             **{name: _reference(name) for name in task.earlier},
             **self.hosts[host],
             "stored": HostVars(self, host, task),
-            "hostvars": {name: HostVars(self, name, task) for name in self.hosts},
+            "hostvars": Hosts({name: HostVars(self, name, task) for name in self.hosts}),
             "role_path": folder,
             "ansible_search_path": [folder],
         }

@@ -10,7 +10,7 @@ from typing import Any
 from ansible.utils.vars import merge_hash
 
 from tests.meta import dry_run
-from tests.meta.sample import SAMPLE, default_builds
+from tests.meta.sample import SAMPLE
 from tests.unit.preflight.cluster import facts
 
 # Each network's interface and subnet. A router connects the networks of one IP version.
@@ -160,7 +160,6 @@ class Site:
             hosts[host] = {
                 **usual["vars"],
                 **self.variables(host),
-                "__minio_release_builds": default_builds(),
                 "ansible_play_hosts": playing,
                 "ansible_play_hosts_all": playing,
                 "ansible_facts": self.facts(host) if host in playing else {},

@@ -39,9 +39,8 @@ def fast_templating() -> Iterator[None]:
 
 
 @cache
-def default_builds() -> Data:
-    """Evaluated once, because it reads all patches."""
-    return evaluate("__minio_release_builds", dry_run.role_variables(dry_run.SHARED))
+def default_release() -> str:
+    return evaluate("__minio.release.name", dry_run.role_variables(dry_run.SHARED))
 
 
 def cluster(situation: str, variables: Data) -> dry_run.Run:
@@ -49,8 +48,6 @@ def cluster(situation: str, variables: Data) -> dry_run.Run:
     sample = SAMPLE["usual"]
     for name in situation.split():
         sample = merge_hash(sample, SAMPLE[name])
-    if not any(name.startswith("minio_release") for name in {**sample["vars"], **variables}):
-        variables = {"__minio_release_builds": default_builds(), **variables}
     hosts, results = {}, {}
     for host, own in sample["hosts"].items():
         names = {"inventory_hostname": host, "inventory_hostname_short": host}
@@ -58,7 +55,7 @@ def cluster(situation: str, variables: Data) -> dry_run.Run:
         usual = merge_hash(
             {
                 "host_facts": {"facts": facts(host, len(hosts[host]["minio_server_drives"]))},
-                "server_info": {"running_release": default_builds()["release"]},
+                "server_info": {"running_release": default_release()},
             },
             sample["results"],
         )

@@ -45,7 +45,7 @@ def test_claim_comes_before_any_use_of_a_replication_target(playbook: str) -> No
 def test_hosts_are_checked_for_the_mark_of_a_drill_before_a_change(playbook: str) -> None:
     changing = {"host", "host_programs", "run_lock", "server_restart", "systemd_service", "copy"}
     modules = [
-        "mark" if "drill=minio_drill" in str(task.args) else task.module
+        "mark" if "__minio.preflight.members" in str(task.args) else task.module
         for task in dry_run.tasks(playbook)
         if "listen" not in task.path[-1]  # A handler follows a change.
     ]

@@ -15,7 +15,7 @@ from ansible.plugins.loader import action_loader
 from ansible.template import Templar
 
 from tests.meta import dry_run, repository
-from tests.meta.dry_run import Data, Task, evaluate, holds, render, template, written
+from tests.meta.dry_run import Data, Task, evaluate, holds, render, written
 from tests.meta.repository import ROOT
 from tests.meta.sample import cluster, fast_templating  # noqa: F401 a fixture
 
@@ -58,7 +58,7 @@ def argument(task: Task, variables: Data, option: str) -> Iterator[Any]:
         yield action.arguments(variables)["manifest"]
         return
     if (task.module, option) == ("template", "src"):
-        yield template(variables, task.args["src"], {})
+        yield dry_run.model(variables).template(task.args["src"])
         return
     defaults = [one for step in task.path for one in step.get("module_defaults", {}).values()]
     keywords = {"environment": task.path[-1].get("environment")}

@@ -187,12 +187,12 @@ def check_controller(files: Files) -> None:
     monitor, balancer = site.groups["minio_monitoring"][0], site.groups["minio_lb"][0]
     urls = {
         balancer: files.value(balancer, "minio_tls", "minio_api_endpoint")[0],
-        monitor: files.value(balancer, "minio_report", "__minio_report_prometheus_url"),
+        monitor: files.value(balancer, "minio_report", "__minio.report.prometheus_url"),
     }
     for host, url in urls.items():
         name = urlsplit(url).hostname
         assert {f"DNS:{name}", f"IP:{name}"} & set(
-            files.value(host, "minio_tls", "__minio_tls_needed")
+            files.value(host, "minio_tls", "__minio.system.certificate_names")
         )
         known = site.variables(host).get("minio_address") or host
         if addresses.is_ip(known) or site.resolve("controller", known):
@@ -260,11 +260,11 @@ def test_files_stay_the_same_while_other_hosts_are_down_or_outside_the_limit(nam
     site = USUAL[name]
     host = site.hosts[2 if site.fourth else 1]
     whole = Files(site)
-    record = whole.value(host, "minio_host", "__minio_host_record")
+    record = whole.value(host, "minio_host", "__minio.system.record")
     alone = Files(site, playing=[host], record=record)
     for path in (FIREWALL, KEEPALIVED, "/etc/nginx/nginx.conf", DROP_IN.format("alertmanager")):
         assert alone(host, path) == whole(host, path)
-    expression = "[__minio_admin_addresses, __minio_host_record]"
+    expression = "[__minio.admin_addresses, __minio.system.record]"
     assert alone.value(host, "minio_host", expression) == whole.value(
         host, "minio_host", expression
     )

@@ -163,10 +163,10 @@ def test_every_filter_plugin_has_a_documentation_file_of_the_same_name() -> None
     (table,) = (
         node.value
         for node in ast.parse(repository.text("plugins/filter/filters.py")).body
-        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "FILTERS"
+        if isinstance(node, ast.AnnAssign) and ast.unparse(node.target) == "FILTERS"
     )
     documented = {stem(path) for path in repository.under("plugins/filter/", suffix=".yml")}
-    assert documented == set(ast.literal_eval(table))
+    assert documented == set(map(ast.literal_eval, table.keys))
 
 
 def test_plugin_without_a_reference_page_is_marked_internal() -> None:

@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 import yaml
@@ -22,9 +23,11 @@ from ansible.template import Templar, trust_as_template
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common import envfile
 from ansible_collections.oracle1.minio.plugins.plugin_utils._host import quoting
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.variables import Variables
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import variables as preflight
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.options import collect
 from tests.meta import repository
+from tests.meta.dry_run import Hosts
 from tests.support.packages import program
 
 MARK = "zqz"
@@ -65,13 +68,10 @@ FOUND = {
     "groups": GROUPS,
     "inventory_dir": "/nowhere",
     "__minio_ca": "",
-    "__minio_server_trusted": [],
+    "__minio_server_seen": {"facts": {"certificates": {"authorities": []}}},
+    "ansible_check_mode": False,
     "__minio_move_addresses": {"results": []},
     "__minio_prometheus_web_hash": "hash",
-    # Prometheus, Alertmanager and the exporter share one systemd drop-in template. Merge their
-    # definitions, so that one rendering covers the arguments of all three.
-    "service": "{{ __minio_prometheus_service | combine(__minio_prometheus_alertmanager_service, "
-    "__minio_prometheus_exporter_service, list_merge='append') }}",
 }
 DEFINED = {
     name: value
@@ -140,11 +140,16 @@ TEMPLATES = [path for path in repository.under("roles/", suffix=".j2") if reader
 
 @cache
 def names_in(template: str) -> set[str]:
-    """Return the names of the variables that a template uses, directly or through other variables."""
+    """Return the names of the variables that a template uses: directly, through others, or through the model."""
+    with mock.patch.object(
+        Variables, "__getitem__", autospec=True, side_effect=Variables.__getitem__
+    ) as spy:
+        render(template, {})
     parts = repository.under(template.removesuffix(".conf.j2") + "/")
     texts, found = [repository.text(path) for path in [template, *parts]], set()
+    texts += [call.args[1] for call in spy.call_args_list]
     while texts:
-        for name in set(re.findall(r"\b(?:_*minio_\w+|service)", texts.pop())) - found:
+        for name in set(re.findall(r"\b_*minio_\w+", texts.pop())) - found:
             found.add(name)
             texts.append(str({**DEFINED, **FOUND}.get(name, "")))
     # Add the variables that only filters and lookups read, because their names do not appear in the templates.
@@ -172,7 +177,12 @@ def evaluate(expression: str, given: Mapping[str, Any], role: str = "minio_clust
     own = {**HOSTS["minio1"], **INVENTORY, **given}
     folder = str(repository.ROOT / "roles" / role)
     places = {"role_path": folder, "ansible_search_path": [folder]}
-    known = {**roles_variables(), **own, **places, "hostvars": {**HOSTS, "minio1": own}}
+    known = {
+        **roles_variables(),
+        **own,
+        **places,
+        "hostvars": Hosts({**HOSTS, "minio1": FOUND | own}),
+    }
     return Templar(DataLoader(), variables=known).template(
         trust_as_template(f"{{{{ {expression} }}}}")
     )
@@ -180,7 +190,13 @@ def evaluate(expression: str, given: Mapping[str, Any], role: str = "minio_clust
 
 def render(template: str, given: Mapping[str, Any]) -> str:
     _, role, _, name = template.split("/", 3)
-    return evaluate(f"lookup('ansible.builtin.template', '{name}')", given, role)
+    # Prometheus, Alertmanager and the exporter share one template.
+    is_shared = template == "roles/minio_prometheus/templates/drop-in.conf.j2"
+    services = ["prometheus", "alertmanager", "exporter"] if is_shared else [""]
+    return "".join(
+        evaluate(f"__minio.template('{name}', __minio_service='{one}')", given, role)
+        for one in services
+    )
 
 
 def read(template: str, given: Mapping[str, Any]) -> Any:

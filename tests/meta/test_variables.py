@@ -14,6 +14,7 @@ from ansible.template import Templar, trust_as_template
 from jinja2 import Environment, nodes
 
 from tests.meta import repository, rules
+from tests.meta.dry_run import Hosts
 from tests.meta.repository import agree
 
 # Dictionary variables whose keys the argument specs need not describe: they are free-form, or they hold the manifest, which has
@@ -120,10 +121,12 @@ def trusted(value: Any) -> Any:
 
 def render(variable: str, variables: dict[str, Any], host: str) -> Any:
     context = trusted({**MAGIC, "inventory_hostname": host, **REQUIRED, **variables})
-    context["hostvars"] = {
-        name: {**context, "inventory_hostname": name, "ansible_host": f"192.0.2.{number}"}
-        for number, name in enumerate(GROUPS["all"], start=11)
-    }
+    context["hostvars"] = Hosts(
+        {
+            name: {**context, "inventory_hostname": name, "ansible_host": f"192.0.2.{number}"}
+            for number, name in enumerate(GROUPS["all"], start=11)
+        }
+    )
     return Templar(loader=DataLoader(), variables=context).template(
         trust_as_template("{{ " + variable + " }}")
     )
@@ -165,7 +168,7 @@ def test_no_variable_is_defined_by_more_than_one_role() -> None:
             f"{role}: {name}"
             for role in repository.roles()
             for name in internal(role)
-            if not name.startswith("__minio_")
+            if not re.match("__minio(_|$)", name)
         ]
     )
 
@@ -185,7 +188,7 @@ def test_role_reads_only_its_own_or_shared_variables(role: str) -> None:
         text for path, text in texts.items() if not path.endswith((".md", ".py", ".json"))
     )
     given = set(re.findall(r"(?:register|loop_var|index_var): (\w+)", everything()))
-    given |= set(re.findall(r"^\s+(_{0,2}minio_\w+):", everything(), re.MULTILINE))
+    given |= set(re.findall(r"(?:^\s+|vars: {)(_{0,2}minio_\w+):", everything(), re.MULTILINE))
     known = {*options(role), *internal(role), *options(SHARED), *internal(SHARED), *given}
     read = {
         name
@@ -226,7 +229,7 @@ def known_variables() -> frozenset[str]:
     ("variable", "changed", "expected"),
     [
         (
-            "__minio_report_probe_url",
+            "__minio.report.probe_url",
             {"minio_lb_health_path": "/alive", "minio_lb_port": 443},
             "https://127.0.0.1:443/alive",
         ),
@@ -271,16 +274,16 @@ def known_variables() -> frozenset[str]:
             "https://[2001:db8::13]:9090/prometheus",
         ),
         ("minio_grafana_prometheus_url", {"minio_tls_source": "files"}, "https://192.0.2.14:9090"),
-        ("__minio_ca_file", {"minio_tls_dir": "/srv/certs"}, "/srv/certs/CAs/ca.crt"),
+        ("__minio.ca_file", {"minio_tls_dir": "/srv/certs"}, "/srv/certs/CAs/ca.crt"),
         ("minio_api_endpoint", {}, ["https://192.0.2.14:9000"]),
         ("minio_api_endpoint", {"minio_lb_address": "192.0.2.10"}, ["https://192.0.2.10:9000"]),
         (
-            "__minio_lb_addresses",
+            "__minio.lb.listens",
             {"minio_lb_listen_addresses": ["192.0.2.21"]},
             ["192.0.2.21", "127.0.0.1"],
         ),
         (
-            "__minio_lb_addresses",
+            "__minio.lb.listens",
             {"minio_lb_listen_addresses": ["0.0.0.0", "[::]"]},
             ["0.0.0.0", "[::]"],
         ),
@@ -304,25 +307,25 @@ def known_variables() -> frozenset[str]:
             {"minio_api_proxy_command": "ssh -W %h:%p minio1", "minio_address": "2001:db8::1"},
             ["https://[2001:db8::1]:9000"],
         ),
-        ("__minio_prometheus_bin", {}, "/usr/bin"),
-        ("__minio_prometheus_bin", {"ansible_facts": ROCKY}, "/usr/local/lib/oracle1-minio/bin"),
+        ("__minio.monitoring.bin", {}, "/usr/bin"),
+        ("__minio.monitoring.bin", {"ansible_facts": ROCKY}, "/usr/local/lib/oracle1-minio/bin"),
         (
-            "__minio_prometheus_needed | map(attribute='url') | list",
+            "__minio.monitoring.plan.archives | map(attribute='url') | list",
             {"ansible_facts": ROCKY},
             [
                 "https://github.com/prometheus/node_exporter/releases/download/v1.9.1/node_exporter-1.9.1.linux-amd64.tar.gz"
             ],
         ),
         (
-            "__minio_lb_domains",
+            "__minio.lb.domains",
             {"minio_server_settings": {"MINIO_DOMAIN": "s3.example.com,s3.example.net"}},
             ["s3.example.com", "s3.example.net"],
         ),
-        ("__minio_lb_domains", {}, []),
-        ("__minio_lb_domains", DOMAIN, ["s3.example.com"]),
-        ("__minio_tls_needed | select('search', 's3')", {}, []),
+        ("__minio.lb.domains", {}, []),
+        ("__minio.lb.domains", DOMAIN, ["s3.example.com"]),
+        ("__minio.system.certificate_names | select('search', 's3')", {}, []),
         (
-            "__minio_tls_needed | select('search', 's3')",
+            "__minio.system.certificate_names | select('search', 's3')",
             DOMAIN,
             ["DNS:*.s3.example.com", "DNS:s3.example.com"],
         ),

@@ -86,7 +86,9 @@ def check_before_update(server, **variables):
     tasks = [
         {"ansible.builtin.include_role": {"name": "oracle1.minio.minio_cluster", "public": True}},
         {
-            "block": [{"ansible.builtin.include_role": role, "when": "__minio_checks_denies"}],
+            "block": [
+                {"ansible.builtin.include_role": role, "when": "__minio.release.checks_denies"}
+            ],
             "rescue": [{"ansible.builtin.copy": note}],
         },
     ]

@@ -25,14 +25,10 @@ TEXT = b"what nobody may read on a drive. "
 def told(directory: Path, encryption: str, master: str = MASTER, **more: object) -> dict[str, str]:
     """Write the encryption key file as the role minio_server does, and return the MINIO_KMS_* environment variables for MinIO."""
     tasks = [
-        {
-            "oracle1.minio.host": {
-                "files": "{{ __minio_server_key_files if __minio_server_has_key else [] }}"
-            }
-        },
+        {"oracle1.minio.host": {"files": [{"each": "server.key_files"}]}},
         {
             "ansible.builtin.copy": {
-                "content": "{{ __minio_server_own | to_json }}",
+                "content": "{{ __minio.server.own_settings | to_json }}",
                 "dest": str(directory / "told.json"),
             }
         },
@@ -52,7 +48,6 @@ def told(directory: Path, encryption: str, master: str = MASTER, **more: object)
             "minio_server_group": "root",
             "minio_tls_source": "none",
             "__minio_server_key_dir": str(directory),
-            "__minio_server_trusted": [],
             **more,
         },
     )

@@ -15,7 +15,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-import yaml
 
 from ansible_collections.oracle1.minio.plugins.module_utils._api.heals import Heal
 from ansible_collections.oracle1.minio.plugins.module_utils._node import (
@@ -24,6 +23,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import (
     redundancy,
 )
 from ansible_collections.oracle1.minio.plugins.module_utils._node.health import Node
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.healer import SOURCES
 from tests.support import ROOT
 from tests.support.builds import unpatched
 from tests.support.collection.modules import execute
@@ -43,8 +43,7 @@ class Healers:
 
     def __init__(self, nodes: Nodes) -> None:
         self.nodes, self.processes = nodes, {}
-        role = yaml.safe_load((ROOT / "roles/minio_server/vars/main/healer.yml").read_text())
-        for name in role["__minio_healer_sources"]:
+        for name in SOURCES:
             copy = nodes.directory / "module_utils" / name
             copy.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / "plugins/module_utils" / name, copy)

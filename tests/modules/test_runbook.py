@@ -5,49 +5,31 @@
 
 from __future__ import annotations
 
-import json
 import re
 import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
 import pytest
 import requests
 
-from tests.support import ROOT
+from tests import in_process  # noqa: F401
+from tests.meta import dry_run, sample
 from tests.support.network import free_port
 from tests.support.packages import program
 from tests.support.waiting import eventually
 
 LOGIN = ("operator", "a password of this test")
-PLAY = """
-- hosts: all
-  gather_facts: false
-  tasks:
-    - ansible.builtin.include_role: {name: oracle1.minio.minio_prometheus, tasks_from: check, public: true}
-    - ansible.builtin.copy:
-        dest: "{{ __minio_prometheus_dir }}/role.json"
-        content: "{{ {'files': files | flatten, 'arguments': __minio_prometheus_service.arguments} | to_json }}"
-      vars:
-        files: "{{ __minio_prometheus_secret_files + __minio_prometheus_monitor_files }}"
-"""
 
 
 def install(directory: Path, variables: dict[str, Any]) -> list[str]:
     """Write the role's files for /etc/prometheus into `directory`, and return its arguments for Prometheus."""
-    for name in ("files", "templates"):
-        (directory / name).symlink_to(ROOT / "roles/minio_prometheus" / name)
-    (directory / "play.yml").write_text(PLAY)
-    (directory / "hosts").write_text("[minio_server]\n127.0.0.1\n[minio_monitoring]\n127.0.0.1\n")
-    extra = variables | {
-        "ansible_connection": "local",
-        "ansible_python_interpreter": sys.executable,
-        "ansible_facts": {
-            "os_family": "Debian",
-            "distribution": "Debian",
-            "architecture": "x86_64",
-        },
+    given = variables | {
+        "groups": {"minio_server": ["minio1"], "minio_monitoring": ["minio1"]},
+        "ansible_play_hosts": ["minio1"],
+        "ansible_play_hosts_all": ["minio1"],
+        "ansible_host": "127.0.0.1",
+        "minio_address": "127.0.0.1",
         "minio_master_secret": "the master secret of the runbook test",
         "minio_tls_source": "none",
         "minio_prometheus_listen_address": "127.0.0.1",
@@ -58,20 +40,25 @@ def install(directory: Path, variables: dict[str, Any]) -> list[str]:
         "minio_server_api_port": free_port(),
         "minio_prometheus_node_port": free_port(),
         "minio_prometheus_alertmanager_port": free_port(),
-        "__minio_prometheus_dir": str(directory),
     }
-    command = ["ansible-playbook", f"{directory}/play.yml", f"--inventory={directory}/hosts"]
-    subprocess.run([*command, "-e", json.dumps(extra)], cwd=ROOT, check=True)
-    role = json.loads((directory / "role.json").read_text())
-    for file in role["files"]:
-        path = Path(file["path"])
-        if not path.is_relative_to(directory):
-            continue
-        if file.get("state") == "directory":
-            path.mkdir()
-        else:
-            path.write_text(file.get("content") or file["secret"])
-    return [one.replace("/var/lib/prometheus", str(directory)) for one in role["arguments"]]
+    run = sample.cluster("", given)
+
+    def moved(text: str) -> str:
+        return re.sub("/(etc|var/lib)/prometheus", str(directory), text)
+
+    for task in dry_run.tasks("monitoring"):
+        if (task.role, task.module) == ("minio_prometheus", "host") and "files" in task.args:
+            for call in run.calls(task, "minio1"):
+                arguments = dry_run.model(call).monitoring.prometheus_service["arguments"]
+                for file in dry_run.arguments(task, call)["files"]:
+                    if not file["path"].startswith("/etc/prometheus/"):
+                        continue
+                    path = Path(moved(file["path"]))
+                    if file.get("state") == "directory":
+                        path.mkdir()
+                    else:
+                        path.write_text(moved(file.get("content") or file["secret"]))
+    return list(map(moved, arguments))
 
 
 @pytest.mark.parametrize("prefix", ["", pytest.param("/prometheus", marks=pytest.mark.nightly)])

@@ -112,7 +112,7 @@ def test_alerts_and_silences_work_on_loopback_below_a_path(
         except OSError:
             return []
 
-    content = "{{ __minio_prometheus_inputs | oracle1.minio.prometheus | to_json }}"
+    content = "{{ __minio.monitoring.config | to_json }}"
     play(
         {
             "copy": {"content": content, "dest": str(tmp_path / "rendered")},

@@ -19,6 +19,9 @@ from . import backlog
 from .verify import check
 from .versions import concurrently
 
+# The problems, the detail, and whether the detail has a warning.
+Found = tuple[list[str], str, bool]
+
 
 def checks(client: Client, info: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return a check for each kind of remote that the cluster has."""
@@ -30,27 +33,27 @@ def checks(client: Client, info: Mapping[str, Any]) -> list[dict[str, Any]]:
         ("notifications", lambda: _notifications(client, info)),
     ):
         try:
-            problems, detail = look()
+            problems, detail, warns = look()
         except Rejected as error:
             if error.status != 403:
                 raise
-            problems, detail = [], f"WARNING: not checked: {error}"
+            problems, detail, warns = [], f"WARNING: not checked: {error}", True
         if problems or detail:
-            found.append(check(name, problems, detail))
+            found.append(check(name, problems, detail, warns))
     return found
 
 
-def _sites(client: Client) -> tuple[list[str], str]:
+def _sites(client: Client) -> Found:
     silent = silent_sites(client)
     if silent:
-        return [silent], ""
-    return [], "" if silent is None else "all sites answer"
+        return [silent], "", False
+    return [], "" if silent is None else "all sites answer", False
 
 
-def _replication(client: Client) -> tuple[list[str], str]:
+def _replication(client: Client) -> Found:
     targets = replication.targets(client, "")
     if not targets:
-        return [], ""
+        return [], "", False
     counted, once = backlog.read(client), client.like(retries=0)
     behind = {item["bucket"] for item in counted if item["versions"]}
     buckets = [
@@ -79,22 +82,22 @@ def _replication(client: Client) -> tuple[list[str], str]:
     )
     # One is enough: each further check of an unreachable target takes many seconds.
     if refused := next(filter(None, concurrently(refusal, buckets)), ""):
-        return [f"{refused}. Check the target and its account", lag], ""
+        return [f"{refused}. Check the target and its account", lag], "", False
     late = "WARNING: " if any(item["age"] > backlog.LATE for item in counted) else ""
-    return [], f"the targets of {len(buckets)} buckets answer; {late}{lag}"
+    return [], f"the targets of {len(buckets)} buckets answer; {late}{lag}", bool(late)
 
 
-def _tiers(client: Client) -> tuple[list[str], str]:
+def _tiers(client: Client) -> Found:
     names, problems = TIER.names(client), []
     for name in names:
         try:
             client.like(retries=0).admin("GET", f"tier/{name}", attempt="use it")
         except Problem as problem:
             problems.append(f"{name}: {problem}. Check the tier's server and credentials")
-    return problems, f"{', '.join(names)}: written, read and deleted" if names else ""
+    return problems, f"{', '.join(names)}: written, read and deleted" if names else "", False
 
 
-def _notifications(client: Client, info: Mapping[str, Any]) -> tuple[list[str], str]:
+def _notifications(client: Client, info: Mapping[str, Any]) -> Found:
     loaded = {
         target_arn(f"notify_{kind}:{name}"): seen.get("status")
         for group in (info.get("services") or {}).get("notifications") or []
@@ -125,4 +128,5 @@ def _notifications(client: Client, info: Mapping[str, Any]) -> tuple[list[str], 
         for setting in ("delivery_mode=2", "publisher_confirms=on")
         if arn.endswith(":amqp") and setting not in settings.split()
     ]
-    return problems, "; ".join(warnings) or (f"{len(loaded)} targets online" if loaded else "")
+    online = f"{len(loaded)} targets online" if loaded else ""
+    return problems, "; ".join(warnings) or online, bool(warnings)

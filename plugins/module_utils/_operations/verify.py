@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks of verify.yml: health probes, the cluster's server info, and an S3 round trip.
 
-Each check is a dict `{name, ok, detail}`, and the order is fixed. `detail` says what was found and,
-for a failed check, what to do.
+Each check is a dict `{name, status, ok, detail}`, and the order is fixed. `detail` says what was
+found and, for a failed check, what to do.
 """
 
 from __future__ import annotations
@@ -33,6 +33,7 @@ try:
 except ImportError:
     pass  # A missing library is reported to the user by the API client.
 
+LABELS = {"ok": "ok", "warning": "WARN", "failed": "FAILED"}
 # The share of free space below which a drive's failed repairs are put down to that.
 FULL_BELOW = 0.02
 FULL = (
@@ -55,8 +56,13 @@ class Expected:
     certificate_days: int
 
 
-def check(name: str, problems: list[str], detail: str) -> dict[str, Any]:
-    return {"name": name, "ok": not problems, "detail": "; ".join(problems) or detail}
+def check(name: str, problems: list[str], detail: str, warns: bool = False) -> dict[str, Any]:
+    return {
+        "name": name,
+        "status": "failed" if problems else "warning" if warns else "ok",
+        "ok": not problems,
+        "detail": "; ".join(problems) or detail,
+    }
 
 
 def _fault(seen: Mapping[str, Any] | None) -> str:
@@ -189,7 +195,7 @@ def check_damage(nodes: Mapping[str, Mapping[str, Any] | None]) -> list[dict[str
         )
     return [
         check("settings", problems, "none is lost" if told else "not reported"),
-        check("stray data", [], "; ".join(warnings) or "none found"),
+        check("stray data", [], "; ".join(warnings) or "none found", warns=bool(warnings)),
     ]
 
 
@@ -318,7 +324,9 @@ def check_protection(
 def check_speed(info: Mapping[str, Any], probes: Mapping[str, Any]) -> dict[str, Any]:
     """Warn of slow parts. It never fails: one sample on a busy host must not stop a playbook."""
     warnings = [f"WARNING: {part}" for part in slow_parts.find(info, probes)]
-    return check("speed", [], "; ".join(warnings) or slow_parts.compared(info, probes))
+    return check(
+        "speed", [], "; ".join(warnings) or slow_parts.compared(info, probes), warns=bool(warnings)
+    )
 
 
 def check_accounts(client: Client, release: str = "", runs: bool = True) -> dict[str, Any]:
@@ -441,13 +449,9 @@ def _remove(client: Any, bucket: str) -> None:
         time.sleep(0.5)
 
 
-def _status(item: Mapping[str, Any]) -> str:
-    if not item["ok"]:
-        return "FAILED"
-    return "WARN" if "WARNING: " in item["detail"] else "ok"
-
-
 def table(checks: list[dict[str, Any]]) -> list[str]:
     """Format the results of the checks as aligned text lines: status, name, detail."""
     width = max(len(item["name"]) for item in checks)
-    return [f"{_status(item):<6}  {item['name']:<{width}}  {item['detail']}" for item in checks]
+    return [
+        f"{LABELS[item['status']]:<6}  {item['name']:<{width}}  {item['detail']}" for item in checks
+    ]

@@ -17,7 +17,12 @@ Results = Mapping[str, Any]
 
 
 def _check(name: str, problems: list[str], warnings: list[str], detail: str) -> dict[str, Any]:
-    return check(name, problems, "; ".join([detail, *(f"WARNING: {one}" for one in warnings)]))
+    return check(
+        name,
+        problems,
+        "; ".join([detail, *(f"WARNING: {one}" for one in warnings)]),
+        warns=bool(warnings),
+    )
 
 
 def check_services(probes: Results) -> list[dict[str, Any]]:
@@ -157,7 +162,7 @@ def _down(host: str, targets: list[Mapping[str, Any]], required: bool) -> list[s
 def tolerate(checks: list[dict[str, Any]], names: Collection[str]) -> list[dict[str, Any]]:
     """Turn failures of the named checks into warnings."""
     return [
-        check(one["name"], [], f"WARNING: {one['detail']}")
+        check(one["name"], [], f"WARNING: {one['detail']}", warns=True)
         if one["name"] in names and not one["ok"]
         else one
         for one in checks

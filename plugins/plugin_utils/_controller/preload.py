@@ -22,6 +22,7 @@ from ansible.plugins.loader import lookup_loader, test_loader
 
 from .._common.tables import table
 from .._preflight import specs
+from .._server.releases import builds
 
 T = TypeVar("T")
 
@@ -30,26 +31,18 @@ LOOKUPS = (
     "ansible.builtin.file",
     "oracle1.minio.authority",
     "oracle1.minio.certificate_files",
+    "oracle1.minio.model",
     "oracle1.minio.preflight_options",
     "oracle1.minio.secret",
-    "oracle1.minio.template",
 )
 CODE = (
-    ".._topology.drive_plan",
-    ".._network.addresses",
+    *(
+        f".._model.{name}"
+        for name in "balancer healer monitoring preflight report server system".split()
+    ),
     ".._tls.private_ca",
-    ".._network.lb_layout",
-    ".._preflight.variables",
-    ".._monitoring.prometheus",
-    ".._server.releases",
-    ".._server.restart_plan",
-    ".._server.node",
     ".._tls.issuing",
-    ".._host.plan",
     ".._host.quoting",
-    ".._topology.members",
-    ".._monitoring.grafana",
-    ".._monitoring.plan",
 )
 
 
@@ -69,7 +62,8 @@ def _load() -> None:
         lookup_loader.get(name, class_only=True)
     for name in CODE:
         import_module(name, __package__)
-    table("releases.yml")
+    # This reads and hashes the patches, which the name of the build needs.
+    builds(table("releases.yml")["catalogue"], "")
     specs.specs()
     # Exclude the loaded objects from garbage collection. Otherwise the garbage collector of each
     # forked Ansible worker would touch them all, and the kernel would copy their memory pages.

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters for the role minio_host: services, ports, firewall rules and tasks to run. No I/O."""
+"""Decisions of the role minio_host: services, ports, firewall rules and tasks to run. No I/O."""
 
 from __future__ import annotations
 

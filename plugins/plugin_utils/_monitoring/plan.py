@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters for the role minio_prometheus: scrape targets, packages and units of a host. No I/O."""
+"""Decisions of the role minio_prometheus: scrape targets, packages and units of a host. No I/O."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._network.addresses import host_addresses, local_address, peer_address, peer_ip, url
-from .prometheus import gossip
 
 Data = Mapping[str, Any]
 
@@ -59,14 +58,12 @@ def plan(
     packages: Data,
     archives: Sequence[Data],
     paths: Data,
-    inputs: Data | None = None,
 ) -> dict[str, Any]:
     """List the monitoring packages or archives to install on a host, and the units to run.
 
     `packages`: package names by OS family, then by "monitor" (monitoring hosts) or "host" (all
     hosts). An OS family that is not listed installs `archives` instead.
     `paths`: config, rules, stamps, versions.
-    `inputs`: those of `gossip`, whose result is returned under that name.
 
     Returns packages, archives, units (for the module `host`) and secrets_inside: whether
     Alertmanager is too old to read all of its secrets from files.
@@ -99,7 +96,6 @@ def plan(
         "packages": [name for part in parts for name in by_part.get(part, [])],
         "archives": [] if packaged else [one for one in archives if one["part"] in parts],
         "units": units,
-        "gossip": gossip(inputs) if inputs else [],
         "secrets_inside": packaged and _has_alertmanager_0_23(facts),
     }
 

@@ -64,6 +64,7 @@ def host_addresses(
     written: Container[str] = (),
     vip: str = "",
     recorded: Mapping[str, Mapping[str, Any]] | None = None,
+    routes: Mapping[str, Mapping[str, str]] | None = None,
     sources: bool = True,
 ) -> dict[str, list[str]]:
     """The IP addresses of each host within the cluster. Empty if they are unknown.
@@ -75,6 +76,7 @@ def host_addresses(
     `written`: hosts whose inventory name is in /etc/hosts, or is added later in this run.
     `recorded`: the members as the last run has recorded them. A run that lacks the facts of a host,
     because it is down or outside --limit, neither drops nor reorders a recorded address.
+    `routes`: `sources` of the module host_facts, by host.
     """
     resolved: dict[str, list[str]] = {}
     for answer in answers:
@@ -97,37 +99,12 @@ def host_addresses(
         if own and sources:
             targets = [one for other in variables if other != host for one in reached[other]]
             own = kept[host] + own
-            seen = variables[host].get("__minio_preflight_host") or variables[host].get(
-                "__minio_host_state", {}
-            )
-            routes = seen.get("facts", {}).get("sources", {})
+            chosen = (routes or {}).get(host, {})
             real = [link for link in links[host] if not vip or not same_ip(link.ip, [vip])]
-            own = _with_sources(own, [vip] * bool(vip) + targets, real, facts[host], routes)
+            own = _with_sources(own, [vip] * bool(vip) + targets, real, facts[host], chosen)
         inside = [peer_address(variables[host])] if own and _in_vpn(variables[host]) else []
         result[host] = list(dict.fromkeys(own + inside))
     return result
-
-
-def gathered_addresses(
-    members: Iterable[str],
-    hostvars: Mapping[str, Mapping[str, Any]],
-    registered: str,
-    only: Container[str] | None = None,
-    **options: Any,
-) -> dict[str, list[str]]:
-    """`host_addresses` of the members, or of `only` some, with the DNS results of all members.
-
-    `registered`: the variable that has each host's result of the module host_facts.
-    """
-    # Ansible collects a host's variables again at each access to `hostvars`.
-    variables = {host: hostvars[host] for host in members}
-    answers = (
-        answer
-        for its in variables.values()
-        for answer in its.get(registered, {}).get("facts", {}).get("peers", [])
-    )
-    hosts = [host for host in variables if only is None or host in only]
-    return host_addresses(hosts, variables, answers, **options)
 
 
 def _in_vpn(variables: Mapping[str, Any]) -> bool:

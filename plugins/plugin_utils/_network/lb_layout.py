@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from . import interfaces
@@ -81,26 +81,6 @@ def up_to(limit: int) -> str:
                 f"{digits[:place]}[{least}-{int(digit) - 1}]" + "[0-9]" * (len(digits) - place - 1)
             )
     return f"(?:{'|'.join([*smaller, digits])})"
-
-
-def node_status(
-    nodes: Sequence[str], down: Container[str], hostvars: Mapping[str, Mapping[str, Any]]
-) -> dict[str, list[str]]:
-    """Select the nodes whose MinIO release determines which CVEs nginx must block.
-
-    up: the nodes that are not down, or all nodes if all are down. A node that is down does not
-    count, because it can only rejoin with the release of the others.
-    unchecked: the nodes in `up` without preflight facts, for example because of --limit.
-    """
-    up = [node for node in nodes if node not in down] or list(nodes)
-    return {
-        "up": up,
-        "unchecked": [
-            node
-            for node in up
-            if "facts" not in (hostvars[node].get("__minio_preflight_host") or {})
-        ],
-    }
 
 
 def vrrp(

@@ -28,8 +28,7 @@ CHECKS: tuple[Check, ...] = (
     *encryption.CHECKS,
     *drives.CHECKS,
 )
-# Defaults of the options that the role minio_preflight passes to the host checks in its variable
-# __minio_preflight_options.
+# Defaults of the options that _model/preflight.py passes to the host checks.
 RUN_OPTIONS: dict[str, Any] = {
     # Percent by which the drives of a pool may differ in size.
     "drive_size_tolerance": 5,
@@ -83,8 +82,8 @@ def check(
     Returns `problems`, `warnings`, `table`, the cluster's layout as lines of text, and `is_built`,
     whether MinIO already uses all of its drives.
     `results`: one result of oracle1.minio.host_facts per host.
-    `inputs`: __minio_preflight_inputs of the same hosts, in the same order.
-    `plan`: the result of oracle1.minio.topology.
+    `inputs`: what variables.yml has collected of the same hosts, in the same order.
+    `plan`: the result of topology.plan.
     `options`: see RUN_OPTIONS.
     `settings`: the variables of the role minio_preflight, by name.
     """
@@ -137,7 +136,7 @@ def report(
 
     Returns `problems`, `warnings`, and `lines`: the cluster's layout followed by the warnings.
     Without `wants_plan`, the layout is left out if MinIO already uses every drive.
-    `hosts`, `addresses`: the results of the filters preflight and preflight_addresses.
+    `hosts`, `addresses`: the results of `check` and of addresses.check_facts.
     """
     warnings = [*variable_warnings, *hosts["warnings"], *addresses["warnings"]]
     # All tests of the collection run on the default release.

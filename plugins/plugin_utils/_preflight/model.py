@@ -26,7 +26,7 @@ class Cluster:
     # Each host's inventory settings, such as `cluster_name` and `drives`, by host name.
     inputs: Mapping[str, Facts]
     groups: Mapping[str, Sequence[str]]
-    # The erasure coding layout, from the filter oracle1.minio.topology.
+    # The erasure coding layout, from topology.plan.
     plan: Facts
     # Settings for the checks: the minio_preflight_* variables without that prefix, plus the
     # internal options that RUN_OPTIONS in hosts.py lists.

@@ -1,34 +1,32 @@
 # Copyright: (c) 2026, the oracle1.minio maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters for the role minio_server: which binary to install, empty drives, and restart checks."""
+"""Decisions of the role minio_server: which binary to install, empty drives, and restart checks."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from .._topology import drive_plan
 
-HostVars = Mapping[str, Mapping[str, Any]]
-
-MODULE_UTILS = Path(__file__).parents[2] / "module_utils"
 EARLIER_RELEASES = 2
 
 
-def majority_binary(hosts: Iterable[str], hostvars: HostVars) -> dict[str, Any]:
+def majority_binary(checked: Iterable[Mapping[str, Mapping[str, Any]]]) -> dict[str, Any]:
     """Find the MinIO binary that most nodes have, by comparing the nodes' checksums.
 
     Returns its `checksum` as a line of sha256sum, and the nodes that have it as `holders`. Both are
     empty if no node has an intact binary. In a tie, every host picks the highest checksum.
+    `checked`: for each host of the play, its results of sha256sum by node.
     """
     holders: dict[str, list[str]] = {}
-    for host in hosts:
-        for result in hostvars[host].get("__minio_server_found", {}).get("results", ()):
-            # Count only nodes whose checksum command succeeded. An unreachable node has no `rc`.
+    for results in checked:
+        for host, result in results.items():
+            # An unreachable node has no `rc`.
             if result.get("rc") == 0:
-                holders.setdefault(result["stdout"], []).append(result["__minio_server_node"])
+                holders.setdefault(result["stdout"], []).append(host)
     checksum = max(holders, key=lambda line: (len(holders[line]), line), default="")
     return {"checksum": checksum, "holders": holders.get(checksum, [])}
 
@@ -51,29 +49,16 @@ def old_releases(
 
 
 def empty_drives(
-    drives: Sequence[Mapping[str, Any]],
-    pools: Sequence[Mapping[str, Any]],
-    host: str,
-    hostvars: HostVars,
+    seen: Mapping[str, Sequence[Mapping[str, Any]]], pools: Sequence[Mapping[str, Any]], host: str
 ) -> dict[str, list[str]]:
     """The paths of a node's drives that MinIO has not formatted yet.
 
     `mounted` has those that are mounted. `new` has those in a pool that has never held data: only
     they may be empty when the server starts.
 
-    `drives`: the node's drives, as host_facts returns them.
+    `seen`: each node's drives, as host_facts returns them.
     """
-    empty = [drive for drive in drives if not drive["format_json"]]
-    if not empty:
-        # Usually MinIO has formatted all drives. Return early then, because reading the variables
-        # of all other nodes below is slow.
-        return {"mounted": [], "new": []}
-    seen = {
-        node: hostvars[node].get("__minio_server_seen", {}).get("facts", {}).get("drives", [])
-        for pool in pools
-        for node in pool["hosts"]
-        if node in hostvars
-    }
+    empty = [drive for drive in seen[host] if not drive["format_json"]]
     return {
         "mounted": [drive["path"] for drive in empty if drive["mounted"]],
         "new": drive_plan.new_drives(pools, seen, host),
@@ -129,21 +114,6 @@ def restart_checks(step: Mapping[str, Any], action: str, repeated: bool) -> dict
     }
 
 
-def routing_is_current(
-    balancers: Iterable[str], down: Collection[str], hostvars: HostVars, drained: Sequence[str]
-) -> bool:
+def routing_is_current(states: Sequence[Mapping[str, Any] | None], drained: Sequence[str]) -> bool:
     """Whether all load balancers already drain exactly the given nodes, and pause no requests."""
-    found = [
-        hostvars[host].get("__minio_preflight_host", {}).get("facts", {}).get("load_balancer")
-        for host in balancers
-        if host not in down
-    ]
-    return bool(found) and all(state == {"drained": drained, "held": False} for state in found)
-
-
-def healer_files(sources: Iterable[str], package: str) -> list[dict[str, str]]:
-    """List the Python files of the service minio-healer, for the module oracle1.minio.host."""
-    return [
-        {"path": f"{package}/{name}", "content": (MODULE_UTILS / name).read_text(encoding="utf-8")}
-        for name in sources
-    ]
+    return bool(states) and all(state == {"drained": drained, "held": False} for state in states)

@@ -117,34 +117,26 @@ def builds(
     return {"release": release if given else chosen, "entries": [*catalogue, *made.values()]}
 
 
+def of_node(process: Mapping[str, Any], facts: Mapping[str, Any], paths: Sequence[str]) -> set[str]:
+    """The releases that a node has or runs. They differ after an interrupted upgrade.
+
+    The first that is known counts: the result of server_info, which the role minio_server has got
+    in this run; the `facts` of preflight; the `paths` of the binaries. An unknown release is "".
+    """
+    if process.get("release"):
+        return {process["release"]}
+    if facts.get("release"):
+        return {facts["release"], facts.get("running_release") or facts["release"]}
+    return {Path(path).parent.name for path in paths or [""]}
+
+
 def rules(
     known: Sequence[Mapping[str, Any]],
     catalogue: Sequence[Mapping[str, Any]],
-    release: str,
-    nodes: Iterable[str],
-    hosts: Mapping[str, Mapping[str, Any]],
-    asked: Iterable[Mapping[str, Any]] = (),
+    releases: Iterable[str],
 ) -> list[Mapping[str, Any]]:
-    """Select the nginx rules that block the CVEs of the target and the current MinIO releases.
-
-    An unknown release needs all rules, and so does an unreachable node.
-    `asked`: task results with the paths of the binaries on nodes that preflight has not read.
-    """
-    entries, releases = parse(catalogue), {release}
-    links = {answer["__minio_lb_node"]: answer.get("stdout_lines") for answer in asked}
-    for node in nodes:
-        # `state` is set only if the role minio_server has finished on this node in this run. Its
-        # release is then more recent than the one in the facts from preflight.
-        state = hosts[node].get("__minio_server_state") or {}
-        facts = (hosts[node].get("__minio_preflight_host") or {}).get("facts") or {}
-        if state.get("release"):
-            releases.add(state["release"])
-        elif facts.get("release"):
-            # Add both the installed and the running MinIO release: they differ after an interrupted
-            # upgrade.
-            releases |= {facts["release"], facts.get("running_release") or facts["release"]}
-        else:
-            releases |= {Path(link).parent.name for link in links.get(node) or [""]}
+    """Select the nginx rules that block the CVEs of these releases. An unknown one needs all."""
+    entries = parse(catalogue)
     found = [entries.get(("server", name)) for name in releases]
     if None in found:
         return list(known)

@@ -98,7 +98,7 @@ def plan(
     """Plan a cluster restart. Return its steps as `rounds`, and the `problems` that forbid it.
 
     `states`: the result of server_info by node. A node without one counts as missing.
-    `topology`: the result of oracle1.minio.topology.
+    `topology`: the result of topology.plan.
     `added`: the nodes of new pools. Anything but None allows a pool change without downtime.
     `drained`: nodes that the inventory drains.
     `restart_all`: also restart nodes that do not need it.

@@ -172,22 +172,6 @@ class Host:
     is_replaced: bool
 
 
-def host_certificates(
-    hosts: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
-) -> dict[str, Any]:
-    """Map each host to its installed TLS certificates, from the facts gathered in this run.
-
-    Hosts without facts are left out.
-    """
-    found = {}
-    for host in hosts:
-        variables = hostvars[host]
-        seen = variables.get("__minio_host_state", variables.get("__minio_preflight_host")) or {}
-        if "facts" in seen:
-            found[host] = seen["facts"]["certificates"]
-    return found
-
-
 def plan(
     master: str,
     cluster: str,

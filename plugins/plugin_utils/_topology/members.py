@@ -9,7 +9,7 @@ Pure functions, no I/O.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import join
@@ -48,10 +48,10 @@ _CONNECT = "Check ansible_host and ansible_user, and that ssh connects from the 
 
 
 def survey(
-    in_play: Sequence[str],
+    in_play: Mapping[str, Facts],
     hostvars: Mapping[str, Facts],
     groups: Mapping[str, Sequence[str]],
-    outside: Iterable[Facts] = (),
+    outside: Mapping[str, Facts] | None = None,
     cluster: str = "",
     needs: str = "all",
     survives: int = 0,
@@ -62,8 +62,7 @@ def survey(
 ) -> dict[str, Any]:
     """Find the hosts that are down, or that the inventory has removed or renamed.
 
-    `in_play`: hosts with a result of member_info in `__minio_member`.
-    `outside`: the results for the hosts that --limit excludes, each with `__minio_outsider`.
+    `in_play`, `outside`: the results of member_info, for the play and for hosts outside --limit.
     `needs`: the playbook needs `all` hosts of the play, a `quorum` of nodes, `any` host, or only
     the `api`.
     `survives`: how many nodes may be down.
@@ -78,8 +77,7 @@ def survey(
     `members`, `leaving` and `spared` (nodes of a pool that is being removed), which give each
     host's `address` and components (`parts`).
     """
-    results = {name: hostvars[name]["__minio_member"] for name in in_play}
-    results |= {result["__minio_outsider"]: result for result in outside}
+    results = {**in_play, **(outside or {})}
     seen = {name: result["member"] for name, result in results.items() if "member" in result}
     down = [name for name in results if name not in seen]
     nodes = list(groups.get("minio_server") or [])
@@ -325,11 +323,13 @@ def record(
     host: str,
     cluster: str,
     ips: Mapping[str, Sequence[str]] | None = None,
+    gone: Collection[str] = (),
 ) -> dict[str, Any]:
     """Build the list of the cluster's hosts and their services, which is stored on each host.
 
     Services that are not uninstalled yet stay on the list, so that a later run finds them.
     `ips`: the result of `host_addresses`, which reads them back while a host is down.
+    `gone`: the hosts from which this run has uninstalled services.
     """
     members = {name: dict(member) for name, member in run["members"].items()}
     for name in members.keys() & (ips or {}).keys():
@@ -338,7 +338,7 @@ def record(
             member["ips"] = real
         if ssh_address(hostvars[name]) != member["address"]:
             member["ssh"] = ssh_address(hostvars[name])
-    for name, left in [*run["spared"].items(), *_pending(run, hostvars).items()]:
+    for name, left in [*run["spared"].items(), *_pending(run, gone).items()]:
         parts = {*members.get(name, left)["parts"], *left["parts"]}
         members[name] = {**members.get(name, left), "parts": [one for one in PARTS if one in parts]}
     return {
@@ -349,15 +349,11 @@ def record(
     }
 
 
-def _pending(run: Facts, hostvars: Mapping[str, Facts]) -> dict[str, Facts]:
-    return {
-        name: left
-        for name, left in run["leaving"].items()
-        if not (name in hostvars and hostvars[name].get("__minio_has_left"))
-    }
+def _pending(run: Facts, gone: Collection[str]) -> dict[str, Facts]:
+    return {name: left for name, left in run["leaving"].items() if name not in gone}
 
 
-def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
+def waiting(run: Facts, gone: Collection[str]) -> list[str]:
     """Return a "Pending:" message for each host that this run could not update or clean up."""
     if run.get("needs") == "api":
         # The changes went through MinIO's API, so no host has missed them.
@@ -368,7 +364,7 @@ def waiting(run: Facts, hostvars: Mapping[str, Facts]) -> list[str]:
         "when the host is back."
         for name in run["down"]
     ]
-    for name, left in _pending(run, hostvars).items():
+    for name, left in _pending(run, gone).items():
         what, units = zip(*(PARTS[part] for part in left["parts"]))
         line = (
             f"Pending: {name} ({left['address']}) is unreachable, and still has {join(what)}, "

@@ -27,7 +27,7 @@ def change(plan: Facts, info: Facts, kind: str, stop: bool = False) -> dict[str,
     `dropped` has the drives of the removed pools, by host. `first` has the arguments of the module
     pool that stop a move, which must not continue while the nodes know different pools.
 
-    `plan`: the result of oracle1.minio.topology.
+    `plan`: the result of topology.plan.
     `info`: the result of oracle1.minio.cluster_info, with cluster and pools.
     `kind`: append or remove.
     `stop`: whether a running decommission or rebalance may be stopped.

@@ -18,7 +18,7 @@ def plan_replacement(
     """Plan the replacement of a drive.
 
     `drive`: a drive from oracle1.minio.host_facts.
-    `plan`: the result of oracle1.minio.topology.
+    `plan`: the result of topology.plan.
     `info`: the return value `cluster` of oracle1.minio.cluster_info.
 
     Returns:

@@ -17,4 +17,4 @@
       Nothing was changed. minio_backup_host ({{ __minio_backup_host }}) is down. Bring it back, or move the backups to a node that is up
       with -e minio_backup_host={{ ansible_play_hosts | first }}.
   run_once: true
-  when: __minio_backup_host in __minio_down
+  when: __minio_backup_host in __minio.down

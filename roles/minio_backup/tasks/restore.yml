@@ -53,6 +53,7 @@
     apply:
       become: true
   vars:
+    __minio_server_request: {restart_all: true}
     # A cluster that was empty has no clients yet.
     minio_server_allow_outage: >-
       {{ __minio_backup_recovers is defined or not minio_backup_restore_overwrite | bool

@@ -4,7 +4,7 @@
 # shows whether the user set the variable, because it omits role defaults.
 __minio_backup_host: >-
   {{ minio_backup_host if 'minio_backup_host' in hostvars[inventory_hostname] or minio_backup_host != minio_server_hosts | first
-  else __minio_nodes | select('in', minio_server_hosts) | reject('in', __minio_down) | first | default(minio_backup_host) }}
+  else __minio.nodes | select('in', minio_server_hosts) | reject('in', __minio.down) | first | default(minio_backup_host) }}
 
 # A drill has the real cluster's name, so its copies would join the real ones.
 __minio_backup_copies_offsite: "{{ minio_backup_offsite | length > 0 and not minio_drill | bool }}"
@@ -28,7 +28,7 @@ __minio_backup_files:
   - {path: "{{ __minio_backup_settings_file | dirname }}", state: directory, mode: "0700"}
   - {path: "{{ minio_backup_dir }}", state: directory, mode: "0700"}
   - path: "{{ __minio_backup_program_dir }}/backup.py"
-    content: "{{ lookup('ansible.builtin.file', 'backup.py', rstrip=false) }}"
+    src: backup.py
   - path: "{{ __minio_backup_program_dir }}/signature.py"
     content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_api/signature.py', rstrip=false) }}"
   - path: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
@@ -37,9 +37,9 @@ __minio_backup_files:
     secret: "{{ __minio_backup_settings | combine(__minio_backup_copies) | to_nice_json }}\n"
     mode: "0600"
   - path: /etc/systemd/system/{{ __minio_backup_unit }}.service
-    content: "{{ lookup('oracle1.minio.template', 'service.j2') }}"
+    template: service.j2
   - path: "{{ __minio_backup_timer_file }}"
-    content: "{{ lookup('oracle1.minio.template', 'timer.j2') }}"
+    template: timer.j2
 __minio_backup_stopped: [{name: "{{ __minio_backup_unit }}.timer", state: stopped}]
 __minio_backup_removed:
   - {path: "{{ __minio_backup_program_dir }}", state: absent}
@@ -92,8 +92,8 @@ __minio_backup_settings:
   keep_days: "{{ minio_backup_keep_days | int }}"
   directory: "{{ minio_backup_dir }}"
   recipient: "{{ __minio_backup_settings_file | dirname }}/recipient.crt"
-  endpoints: "{{ ([inventory_hostname] + __minio_nodes) | unique | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) }}"
-  ca_file: "{{ __minio_ca_file if __minio_tls else '' }}"
+  endpoints: "{{ ([inventory_hostname] + __minio.nodes) | unique | map('oracle1.minio.url', __minio.scheme, minio_server_api_port) }}"
+  ca_file: "{{ __minio.ca_file if __minio.tls else '' }}"
   access_key: "{{ __minio_backup_account }}"
   secret_key: "{{ __minio_backup_secret }}"
   paths: "{{ minio_backup_paths }}"

@@ -173,7 +173,7 @@ minio_no_proxy: []
 # --- How the controller talks to the cluster ---------------------------------------------------------------------------
 
 # S3 and admin API endpoints, tried in order. The default is the VIP, else all load balancers, else all nodes.
-minio_api_endpoint: "{{ __minio_entries | map('oracle1.minio.url', __minio_scheme, __minio_entry_port) | list }}"
+minio_api_endpoint: "{{ __minio.endpoints }}"
 minio_api_access_key: "{{ minio_server_root_user }}"
 minio_api_secret_key: "{{ minio_server_root_password }}"
 

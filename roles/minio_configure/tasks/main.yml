@@ -8,6 +8,10 @@
 - name: Reconcile the manifest
   ansible.builtin.import_tasks: reconcile.yml
 
+- name: End if no setting needs a restart
+  ansible.builtin.meta: end_role
+  when: not __minio_configure_restart
+
 # MinIO reads some settings only at startup, such as LDAP and notification targets. Objects that depend on them are applied after the restart.
 - name: Restart the nodes to load the new settings
   ansible.builtin.include_role:
@@ -15,11 +19,10 @@
     tasks_from: restart
     apply:
       become: true
-  when: __minio_configure_restart
+  vars:
+    __minio_server_request: {restart_all: true}
 
 - name: Apply the objects that needed the restart
   # A skipped import would overwrite the registered result, which later roles read.
   ansible.builtin.include_tasks: reconcile.yml
-  when:
-    - not ansible_check_mode
-    - __minio_configure_restart
+  when: not ansible_check_mode

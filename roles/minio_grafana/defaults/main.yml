@@ -17,7 +17,7 @@ minio_grafana_admin_password: "{{ lookup('oracle1.minio.secret', 'grafana') }}"
 minio_grafana_settings: {}
 
 # URL of the Prometheus data source. The default is the Prometheus that minio_prometheus runs on the same host.
-minio_grafana_prometheus_url: "{{ __minio_grafana_own_prometheus }}"
+minio_grafana_prometheus_url: "{{ __minio.monitoring.local_url() }}"
 
 # CA certificate (PEM text) with which Grafana verifies Prometheus's certificate. The default is the cluster's CA. Empty uses the trust store of Grafana's host.
 minio_grafana_prometheus_authority: "{{ __minio_ca }}"

@@ -39,7 +39,7 @@
 - name: provision | Create Grafana's user, data source and dashboards
   oracle1.minio.host:
     groups: ["{{ minio_grafana_group }}"]
-    users: "{{ [__minio_grafana_account] if minio_grafana_install | bool and __minio_tls else [] }}"
+    users: "{{ [__minio_grafana_account] if minio_grafana_install | bool and __minio.tls else [] }}"
     owner: root
     group: "{{ minio_grafana_group }}"
     files: "{{ __minio_grafana_files | flatten }}"

@@ -58,8 +58,8 @@ __minio_grafana_files:
   - {path: "{{ minio_grafana_dashboards_dir }}", state: directory}
   - "{{ __minio_grafana_own_files if minio_grafana_install | bool else [] }}"
   - "{{ (role_path ~ '/files/dashboards') | oracle1.minio.grafana_dashboards | oracle1.minio.files_in(minio_grafana_dashboards_dir, 'content', '0640') }}"
-  - {path: "{{ __minio_grafana_provider }}", content: "{{ lookup('oracle1.minio.template', 'provider.yml.j2') }}", mode: "0640"}
-  - {path: "{{ __minio_grafana_sources }}", secret: "{{ lookup('oracle1.minio.template', 'source.yml.j2') }}", mode: "0640"}
+  - {path: "{{ __minio_grafana_provider }}", template: provider.yml.j2, mode: "0640"}
+  - {path: "{{ __minio_grafana_sources }}", secret_template: source.yml.j2, mode: "0640"}
 __minio_grafana_account:
   name: grafana
   group: "{{ minio_grafana_group }}"
@@ -69,7 +69,7 @@ __minio_grafana_account:
 __minio_grafana_units:
   - name: "{{ minio_grafana_service }}"
     reads:
-      - files: "{{ [__minio_grafana_sources, __minio_grafana_provider] + ([minio_tls_dir ~ '/public.crt'] if __minio_tls else [])
+      - files: "{{ [__minio_grafana_sources, __minio_grafana_provider] + ([minio_tls_dir ~ '/public.crt'] if __minio.tls else [])
           + (['/etc/grafana/grafana.ini'] if minio_grafana_install | bool else []) }}"
 
 # Whether the fingerprint covers all that grafana.grafana.grafana reads and writes. Its own variables, and some settings, make it write other files.
@@ -85,11 +85,6 @@ __minio_grafana_fingerprint: >-
   | sha256sum
 __minio_grafana_stamp: /run/oracle1-minio-grafana.sha256
 
-# URL of the Prometheus on this host. It is the default of minio_grafana_prometheus_url.
-__minio_grafana_own_prometheus: >-
-  {{ hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address | default(''),
-  minio_prometheus_port, minio_prometheus_external_url | default('')) }}
-
 # URL of Grafana's API on this host. It respects an address, port or protocol set in minio_grafana_settings.
 __minio_grafana_api: "{{ __minio_grafana_ini.server | combine(minio_grafana_settings.server | default({})) | oracle1.minio.grafana_api_url }}"
 # HTTP statuses that mean the admin login no longer works: password changed in Grafana, SSO only, or a redirect to another domain.
@@ -102,15 +97,15 @@ __minio_grafana_ini:
   server:
     http_addr: "{{ minio_grafana_listen_address }}"
     http_port: "{{ minio_grafana_port }}"
-    protocol: "{{ __minio_scheme }}"
-    cert_file: "{{ minio_tls_dir ~ '/public.crt' if __minio_tls else '' }}"
-    cert_key: "{{ minio_tls_dir ~ '/private.key' if __minio_tls else '' }}"
-    root_url: "{{ __minio_scheme }}://{{ ansible_facts.fqdn | default(inventory_hostname) }}:{{ minio_grafana_port }}"
+    protocol: "{{ __minio.scheme }}"
+    cert_file: "{{ minio_tls_dir ~ '/public.crt' if __minio.tls else '' }}"
+    cert_key: "{{ minio_tls_dir ~ '/private.key' if __minio.tls else '' }}"
+    root_url: "{{ __minio.scheme }}://{{ ansible_facts.fqdn | default(inventory_hostname) }}:{{ minio_grafana_port }}"
   security:
     admin_user: "{{ minio_grafana_admin_user }}"
     admin_password: "$__file{{ '{' }}{{ __minio_grafana_password_file }}{{ '}' }}"
     disable_gravatar: true
-    cookie_secure: "{{ __minio_tls }}"
+    cookie_secure: "{{ __minio.tls }}"
   users:
     allow_sign_up: false
   analytics:

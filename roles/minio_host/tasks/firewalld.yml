@@ -6,7 +6,7 @@
     group: root
     files:
       - path: /etc/firewalld/services/{{ __minio_firewalld_service }}.xml
-        content: "{{ lookup('oracle1.minio.template', 'firewalld.xml.j2') }}"
+        template: firewalld.xml.j2
 
 # firewalld is reloaded if the ports that it has loaded differ from the wanted ones. Unlike a handler, this also catches a reload
 # that an interrupted run missed.
@@ -24,12 +24,12 @@
     argv: [firewall-cmd, --reload]
   changed_when: true
   when: >-
-    __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/tcp)') | sort != __minio_open_ports | map('string') | sort
-    or __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/udp)') | sort != __minio_host_services.udp_ports | map('string') | sort
+    __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/tcp)') | sort != __minio.open_ports | map('string') | sort
+    or __minio_firewalld_known.stdout | regex_findall('[0-9]+(?=/udp)') | sort != __minio.system.services.udp_ports | map('string') | sort
 
 - name: firewalld | Find the zones in which the other hosts and the clients arrive
   oracle1.minio.host_facts:
-    clients: "{{ (__minio_addresses.values() | flatten + minio_admin_networks + minio_server_networks + [minio_lb_address]) | select }}"
+    clients: "{{ (__minio.addresses.values() | flatten + minio_admin_networks + minio_server_networks + [minio_lb_address]) | select }}"
   register: __minio_firewalld_host
 
 # Without minio_firewall_zones, a zone that the operator has opened by hand stays open.

@@ -2,13 +2,13 @@
 # Runs if a connection between the hosts has failed, as it does before the services are installed.
 - name: ports | Listen in place of the services that do not run
   oracle1.minio.port_probe:
-    listen: "{{ __minio_open_ports }}"
+    listen: "{{ __minio.open_ports }}"
 
 - name: ports | Connect to the other hosts again
   oracle1.minio.port_probe:
-    listen: "{{ __minio_open_ports }}"
-    connect: "{{ __minio_host_services.connects }}"
-    addresses: "{{ __minio_host_probed }}"
+    listen: "{{ __minio.open_ports }}"
+    connect: "{{ __minio.system.services.connects }}"
+    addresses: "{{ __minio.system.probed }}"
     source: "{{ inventory_hostname }}"
   register: __minio_host_ports
 

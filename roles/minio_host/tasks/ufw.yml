@@ -10,7 +10,7 @@
           [{{ __minio_firewalld_service }}]
           title=MinIO
           description=Cluster {{ minio_cluster_name }}
-          ports={{ __minio_host_services.ufw_ports | join('|') }}
+          ports={{ __minio.system.services.ufw_ports | join('|') }}
 
 - name: ufw | Allow VRRP between load balancers that share a VIP
   # The ufw command supports VRRP only since 0.36.2, so edit the rules files directly.
@@ -18,7 +18,7 @@
     path: /etc/ufw/before{{ __minio_ufw_version }}.rules
     line: -A ufw{{ __minio_ufw_version }}-before-input -p vrrp -j ACCEPT -m comment --comment {{ __minio_firewalld_service }}
     insertafter: "^# End required lines"
-    state: "{{ 'present' if minio_lb_address and __minio_is_balancer else 'absent' }}"
+    state: "{{ 'present' if minio_lb_address and __minio.is_balancer else 'absent' }}"
   loop: ["", "6"]
   loop_control:
     loop_var: __minio_ufw_version

@@ -7,7 +7,7 @@
     files:
       - {path: /etc/wireguard, state: directory, mode: "0700"}
       - path: /etc/wireguard/{{ __minio_vpn_name }}.conf
-        secret: "{{ __minio_vpn_hosts | oracle1.minio.wireguard(inventory_hostname, minio_vpn_port) }}"
+        secret: "{{ __minio.system.vpn_hosts(__minio_vpn_secrets) | oracle1.minio.wireguard(inventory_hostname, minio_vpn_port) }}"
         mode: "0600"
       - {path: "/etc/systemd/system/wg-quick@{{ __minio_vpn_name }}.service.d", state: directory}
       - path: /etc/systemd/system/wg-quick@{{ __minio_vpn_name }}.service.d/minio.conf

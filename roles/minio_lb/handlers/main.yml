@@ -3,9 +3,9 @@
 # would only start it, and systemd rejects that while nginx runs.
 - name: Reopen the load balancer's ports # noqa: command-instead-of-module
   ansible.builtin.command:
-    argv: [systemctl, restart, "{{ __minio_lb_socket_unit }}"]
+    argv: [systemctl, restart, minio-lb.socket]
   listen: minio_lb reload
-  when: __minio_lb_socket_unit in __minio_lb_stale | map(attribute='unit')
+  when: "'minio-lb.socket' in __minio.lb.stale | map(attribute='unit')"
   register: __minio_lb_reopened
   changed_when: true
   # If nginx does not start, the check below fails with its log.
@@ -17,8 +17,8 @@
     state: restarted
   listen: minio_lb reload
   when:
-    - "{'unit': 'nginx.service', 'state': 'restarted'} in __minio_lb_stale"
-    - __minio_lb_socket_unit not in __minio_lb_stale | map(attribute='unit')
+    - "{'unit': 'nginx.service', 'state': 'restarted'} in __minio.lb.stale"
+    - "'minio-lb.socket' not in __minio.lb.stale | map(attribute='unit')"
   register: __minio_lb_restarted
   failed_when:
     - __minio_lb_restarted is failed
@@ -45,7 +45,7 @@
 # Check that nginx listens on its port. If it cannot bind a port during a reload, it keeps the old configuration and still reports success.
 - name: Wait until the load balancer responds
   ansible.builtin.uri:
-    url: "{{ __minio_scheme }}://127.0.0.1:{{ minio_lb_port }}{{ minio_lb_health_path }}"
+    url: "{{ __minio.scheme }}://127.0.0.1:{{ minio_lb_port }}{{ minio_lb_health_path }}"
     status_code: [200, 503]
     validate_certs: false
     follow_redirects: none
@@ -63,7 +63,7 @@
   ansible.builtin.systemd_service:
     name: "{{ item.unit }}"
     state: "{{ item.state }}"
-  loop: "{{ __minio_lb_stale | rejectattr('unit', 'in', ['nginx.service', __minio_lb_socket_unit]) }}"
+  loop: "{{ __minio.lb.stale | rejectattr('unit', 'in', ['nginx.service', 'minio-lb.socket']) }}"
   loop_control:
     label: "{{ item.unit }}"
   listen: minio_lb reload
@@ -75,8 +75,8 @@
 
 - name: Check that keepalived and its helpers keep running
   oracle1.minio.host:
-    units: "{{ __minio_lb_address_units }}"
+    units: "{{ __minio.lb.vip_units }}"
   listen: minio_lb reload
   when:
-    - __minio_lb_stale | map(attribute='unit') | intersect(__minio_lb_address_units | map(attribute='name')) | length > 0
+    - __minio.lb.stale | map(attribute='unit') | intersect(__minio.lb.vip_units | map(attribute='name')) | length > 0
     - not ansible_check_mode

@@ -1,8 +1,8 @@
 ---
 - name: acme | Check the public certificate
   oracle1.minio.endpoint_info: &probe
-    url: "{{ '127.0.0.1' | oracle1.minio.url(__minio_scheme, minio_lb_port) }}{{ minio_lb_health_path }}"
-    ca_path: "{{ __minio_ca_file }}"
+    url: "{{ '127.0.0.1' | oracle1.minio.url(__minio.scheme, minio_lb_port) }}{{ minio_lb_health_path }}"
+    ca_path: "{{ __minio.ca_file }}"
     acme: {names: "{{ minio_lb_acme_names }}", port: "{{ minio_lb_port }}", directory: "{{ __minio_lb_acme_dir }}"}
   register: __minio_lb_public
   changed_when: ansible_check_mode and __minio_lb_public.acme.order_due

@@ -7,7 +7,7 @@
     timeout: "{{ minio_lb_drain_timeout }}"
     settings: "{{ __minio_lb_settings_file }}"
   delegate_to: "{{ __minio_lb_balancer }}"
-  loop: "{{ __minio_balancers | reject('in', __minio_down) }}"
+  loop: "{{ __minio.balancers | reject('in', __minio.down) }}"
   loop_control:
     loop_var: __minio_lb_balancer
     label: "{{ __minio_lb_balancer }}"

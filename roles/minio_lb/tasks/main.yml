@@ -3,7 +3,7 @@
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
     tasks_from: alone
-  when: __minio_is_alone or __minio_lacks_addresses
+  when: __minio.is_alone(needs_addresses=true)
   tags: [always]
 
 - name: Check the settings
@@ -11,7 +11,7 @@
 
 - name: Configure SELinux for nginx
   ansible.builtin.include_tasks: selinux.yml
-  when: __minio_lb_selinux
+  when: __minio.lb.has_selinux
 
 # The role minio_server does this, too, but not for nodes outside --limit, with --tags lb, or while a node is down.
 - name: Name the load balancers to the nodes as trusted proxies
@@ -20,13 +20,12 @@
     group: root
     files: "{{ __minio_trusted_proxy_files }}"
   delegate_to: "{{ __minio_lb_node }}"
-  loop: "{{ __minio_servers | reject('in', __minio_down) | list }}"
+  loop: "{{ __minio.lb.nodes_without_proxies }}"
   loop_control:
     loop_var: __minio_lb_node
     label: "{{ __minio_lb_node }}"
   ignore_unreachable: true
   run_once: true # noqa: run-once[task] one list for all load balancers
-  when: hostvars[__minio_lb_node].__minio_server_kept.paths is not defined
 
 - name: Configure nginx, and keepalived if there is a VIP
   ansible.builtin.import_tasks: configure.yml
@@ -38,6 +37,9 @@
     nodes: "{{ minio_lb_drained }}"
     settings: "{{ __minio_lb_settings_file }}"
 
+- name: End without public names
+  ansible.builtin.meta: end_role
+  when: not minio_lb_acme_names
+
 - name: Order the public certificate if it is missing
   ansible.builtin.include_tasks: acme.yml
-  when: minio_lb_acme_names | length > 0

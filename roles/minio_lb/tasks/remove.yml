@@ -14,9 +14,7 @@
 
 - name: remove | Release the VIP, close the ports and stop nginx
   oracle1.minio.host:
-    units: >-
-      {{ (__minio_lb_address_stopped + [{'name': __minio_lb_socket_unit}, __minio_lb_disk_timer, __minio_lb_acme_timer])
-      | map('combine', {'state': 'stopped'}) }}
+    units: "{{ __minio.lb.stopped_units }}"
 
 - name: remove | Remove nginx and its configuration
   ansible.builtin.package:
@@ -33,7 +31,7 @@
   oracle1.minio.host:
     files:
       - {path: /var/lib/minio-lb-acme, state: absent}
-  when: not __minio_is_balancer
+  when: not __minio.is_balancer
 
 - name: remove | Remove the units and helper scripts
   oracle1.minio.host:
@@ -41,24 +39,24 @@
       - {path: "{{ __minio_lb_settings_file }}", state: absent}
       - {path: "{{ __minio_lb_drained_dir }}", state: absent}
       - {path: "{{ __minio_lb_stopped_mark }}", state: absent}
-      - {path: "{{ __minio_lb_hold_program }}", state: absent}
-      - {path: "/etc/systemd/system/{{ __minio_lb_hold_unit }}", state: absent}
-      - {path: "{{ __minio_lb_disk_program }}", state: absent}
-      - {path: "{{ __minio_lb_disk_unit }}.service", state: absent}
-      - {path: "{{ __minio_lb_disk_unit }}.timer", state: absent}
-      - {path: "{{ __minio_lb_address_config }}", state: absent}
-      - {path: "{{ __minio_lb_leave_program }}", state: absent}
-      - {path: "{{ __minio_lb_stop_program }}", state: absent}
-      - {path: "{{ __minio_lb_needrestart_file }}", state: absent}
-      - {path: "{{ __minio_lb_clients_program }}", state: absent}
-      - {path: "{{ __minio_lb_watch_dir }}", state: absent}
-      - {path: "/etc/systemd/system/{{ __minio_lb_watch_unit }}", state: absent}
-      - {path: "/etc/systemd/system/{{ __minio_lb_address_unit }}", state: absent}
-      - {path: "/etc/systemd/system/{{ __minio_lb_clients_unit }}", state: absent}
-      - {path: "/etc/systemd/system/{{ __minio_lb_socket_unit }}", state: absent}
+      - {path: /usr/local/lib/minio_lb_hold.py, state: absent}
+      - {path: /etc/systemd/system/minio-lb-hold.service, state: absent}
+      - {path: /usr/local/lib/minio_lb_disk.py, state: absent}
+      - {path: /etc/systemd/system/minio-lb-disk.service, state: absent}
+      - {path: /etc/systemd/system/minio-lb-disk.timer, state: absent}
+      - {path: /etc/keepalived/minio_lb.conf, state: absent}
+      - {path: /usr/local/lib/minio_lb_leave.py, state: absent}
+      - {path: /usr/local/lib/minio_lb_stop.py, state: absent}
+      - {path: /etc/needrestart/conf.d/minio_lb.conf, state: absent}
+      - {path: /usr/local/lib/minio_lb_clients.py, state: absent}
+      - {path: /usr/local/lib/minio-lb-watch, state: absent}
+      - {path: /etc/systemd/system/minio-lb-watch.service, state: absent}
+      - {path: /etc/systemd/system/minio-lb-address.service, state: absent}
+      - {path: /etc/systemd/system/minio-lb-clients.service, state: absent}
+      - {path: /etc/systemd/system/minio-lb.socket, state: absent}
       - {path: "{{ __minio_lb_acme_dir }}", state: absent}
-      - {path: "{{ __minio_lb_acme_program }}", state: absent}
-      - {path: "{{ __minio_lb_acme_unit }}.service", state: absent}
-      - {path: "{{ __minio_lb_acme_unit }}.timer", state: absent}
+      - {path: /usr/local/lib/minio_lb_acme.py, state: absent}
+      - {path: /etc/systemd/system/minio-lb-acme.service, state: absent}
+      - {path: /etc/systemd/system/minio-lb-acme.timer, state: absent}
       # The drop-in marks nginx as managed by this collection. It is deleted last, so that the next run can finish an interrupted removal.
-      - {path: "{{ __minio_lb_drop_in | dirname }}", state: absent}
+      - {path: /etc/systemd/system/nginx.service.d, state: absent}

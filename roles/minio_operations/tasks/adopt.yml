@@ -49,7 +49,7 @@
           and select it with -e minio_release=...
       vars:
         __minio_adopt_release: >-
-          {{ __minio_release_entries | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', minio_release) | last }}
+          {{ __minio.release.catalogue | selectattr('component', 'eq', 'server') | selectattr('release', 'eq', minio_release) | last }}
 
     - name: adopt | Read the cluster's buckets, policies and accounts
       oracle1.minio.manifest_info:

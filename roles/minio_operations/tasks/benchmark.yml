@@ -1,7 +1,7 @@
 ---
 - name: benchmark | Check that the cluster may be loaded
   oracle1.minio.benchmark:
-    usable: "{{ __minio_topology.usable }}"
+    usable: "{{ __minio.topology.usable }}"
     confirmed: "{{ minio_benchmark_confirm | bool }}"
   check_mode: true
   module_defaults:
@@ -14,9 +14,9 @@
 
 - name: benchmark | Time the responses of the other nodes
   oracle1.minio.endpoint_info:
-    url: "{{ __minio_timed.urls[inventory_hostname] }}/minio/health/live"
-    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
-    timed: "{{ __minio_timed }}"
+    url: "{{ __minio.timed.urls[inventory_hostname] }}/minio/health/live"
+    ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
+    timed: "{{ __minio.timed }}"
   register: __minio_benchmark_probe
   become: true
 
@@ -30,7 +30,7 @@
   oracle1.minio.benchmark:
     drives: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_benchmark_drives', 'drives']))) }}"
     probes: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__minio_benchmark_probe'))) }}"
-    usable: "{{ __minio_topology.usable }}"
+    usable: "{{ __minio.topology.usable }}"
     confirmed: "{{ minio_benchmark_confirm | bool }}"
   register: __minio_benchmark
   module_defaults:

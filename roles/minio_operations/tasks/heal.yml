@@ -3,8 +3,8 @@
 - name: heal | Reset the settings that are lost
   oracle1.minio.heal_bucket_settings:
     reset_lost: true
-    endpoints: ["{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"]
-    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    endpoints: ["{{ inventory_hostname | oracle1.minio.url(__minio.scheme, minio_server_api_port) }}"]
+    ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
     access_key: "{{ __minio_administrator.access_key | default(omit) }}"
     secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_heal_reset

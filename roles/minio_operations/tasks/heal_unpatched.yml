@@ -7,8 +7,8 @@
 
 - name: heal_unpatched | Repair outdated bucket settings
   oracle1.minio.heal_bucket_settings:
-    endpoints: "{{ __minio_nodes | map('oracle1.minio.url', __minio_scheme, minio_server_api_port) | list }}"
-    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    endpoints: "{{ __minio.nodes | map('oracle1.minio.url', __minio.scheme, minio_server_api_port) | list }}"
+    ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
     access_key: "{{ __minio_administrator.access_key | default(omit) }}"
     secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_heal_settings

@@ -89,7 +89,7 @@
   ansible.builtin.include_tasks: move/check_denies.yml
   when:
     - minio_move_switch | bool
-    - __minio_checks_denies
+    - __minio.release.checks_denies
     - inventory_hostname == (ansible_play_hosts | map('extract', hostvars) | selectattr('__minio_move_answers')).0.inventory_hostname | default('')
 
 - name: move | Copy the drives

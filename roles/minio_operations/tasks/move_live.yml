@@ -3,20 +3,20 @@
 - name: move_live | Check the paths in the settings
   ansible.builtin.include_tasks: move/check_paths.yml
   when:
-    - __minio_is_server
+    - __minio.is_server
     - not ansible_check_mode
 
 - name: move_live | Check the bucket policies
   ansible.builtin.include_tasks: move/check_denies.yml
   when:
-    - inventory_hostname == __minio_balancers[0]
-    - __minio_checks_denies
+    - inventory_hostname == __minio.balancers[0]
+    - __minio.release.checks_denies
     - not minio_move_unlink | bool
 
 - name: move_live | Open a port for the old cluster
   ansible.builtin.include_tasks: move/open_port.yml
   when:
-    - inventory_hostname == __minio_balancers[0]
+    - inventory_hostname == __minio.balancers[0]
     - not minio_move_unlink | bool
 
 - name: move_live | Set up site replication from the controller
@@ -74,7 +74,7 @@
       ansible.builtin.fail:
         msg: >-
           The clusters were not linked: {{ __minio_move_added.msg }}
-          If this names {{ __minio_move_new_endpoint }}, copy {{ __minio_ca_file }} from a new host into the folder CAs of each old server's
+          If this names {{ __minio_move_new_endpoint }}, copy {{ __minio.ca_file }} from a new host into the folder CAs of each old server's
           certificate directory, and restart the old servers. Otherwise add the old cluster's CA to minio_tls_extra_authorities.
           Then run move_live.yml again (docs/migrate.md#replicate-to-the-new-hosts).
       when: "'x509:' in __minio_move_added.msg | default('')"
@@ -132,5 +132,5 @@
 - name: move_live | Close the replication port
   ansible.builtin.include_tasks: move/close_port.yml
   when:
-    - inventory_hostname == __minio_balancers[0]
+    - inventory_hostname == __minio.balancers[0]
     - minio_move_unlink | bool

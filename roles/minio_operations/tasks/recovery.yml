@@ -8,6 +8,8 @@
     tasks_from: restart
     apply:
       become: true
+  vars:
+    __minio_server_request: {restart_all: true}
   when: __minio_recovery.standby.restart_needed
 
 - name: recovery | Continue after the restart

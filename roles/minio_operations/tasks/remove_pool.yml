@@ -12,4 +12,4 @@
       requests. Add these hosts to the inventory group minio_decommissioned.
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   vars:
-    __minio_topology_left: "{{ __minio_topology_change.removed | difference(__minio_nodes + groups['minio_decommissioned'] | default([])) }}"
+    __minio_topology_left: "{{ __minio_topology_change.removed | difference(__minio.nodes + groups['minio_decommissioned'] | default([])) }}"

@@ -29,8 +29,8 @@
     __minio_topology_old_member: "{{ __minio_member.member.record.members[minio_topology_host] | default({}) }}"
     __minio_topology_old_address: "{{ __minio_topology_old_member.ips[0] | default(__minio_topology_old_member.address) | default('') }}"
   when:
-    - inventory_hostname == __minio_nodes | reject('eq', minio_topology_host) | first | default('')
-    - __minio_topology_old_address not in [''] + __minio_addresses[minio_topology_host]
+    - inventory_hostname == __minio.nodes | reject('eq', minio_topology_host) | first | default('')
+    - __minio_topology_old_address not in [''] + __minio.addresses[minio_topology_host]
 
 - name: replace_node | Compare the other nodes' configuration with the inventory
   ansible.builtin.include_role:

@@ -44,14 +44,14 @@
   vars:
     __minio_server_action: serving
     # Tolerate stopped nodes if --limit leaves some nodes out of this run.
-    minio_server_allow_down: "{{ __minio_nodes | difference(ansible_play_hosts) | length > 0 }}"
+    minio_server_allow_down: "{{ __minio.nodes | difference(ansible_play_hosts) | length > 0 }}"
 
 - name: start | Resume client traffic
   ansible.builtin.include_role:
     name: oracle1.minio.minio_lb
     tasks_from: drain
   vars:
-    minio_lb_drained: "{{ __minio_power_drained }}"
+    minio_lb_drained: "{{ __minio.drained }}"
 
 - name: start | Expire the alert silences
   ansible.builtin.include_tasks: power/silences.yml

@@ -19,10 +19,10 @@
   ansible.builtin.set_fact:
     __minio_upgrade_plan: >-
       {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['__minio_upgrade_state', 'running_release'])))
-      | oracle1.minio.upgrade(__minio_release,
-      __minio_release_builds.entries, __minio_releases.advisories, allow_downgrade=minio_upgrade_allow_downgrade | bool,
+      | oracle1.minio.upgrade(__minio.release.name,
+      __minio.release.entries, __minio.release.known.advisories, allow_downgrade=minio_upgrade_allow_downgrade | bool,
       allow_unknown=minio_upgrade_allow_unknown | bool, migrate=__minio_upgrade_migrate | default(false),
-      policies=__minio_upgrade_policies.manifest.policies | default([]), faults=__minio_releases.integrity_faults) }}
+      policies=__minio_upgrade_policies.manifest.policies | default([]), faults=__minio.release.known.integrity_faults) }}
 
 - name: upgrade | Show what the new release changes
   ansible.builtin.debug:
@@ -49,16 +49,18 @@
 - name: upgrade | Install the release, with rollback on failure
   vars:
     # The reason why all nodes must restart at once, or '' for a rolling restart. A migration to another MinIO distribution, such as Silo, cannot be rolling.
-    __minio_server_together: "{{ 'nodes of different distributions cannot form a cluster' if __minio_upgrade_migrate | default(false) else '' }}"
+    __minio_upgrade_together: "{{ 'nodes of different distributions cannot form a cluster' if __minio_upgrade_migrate | default(false) else '' }}"
   block:
     - name: upgrade | Run a rolling upgrade
       ansible.builtin.include_role:
         name: oracle1.minio.minio_server
         tasks_from: switch
+      vars:
+        __minio_server_request: {together: "{{ __minio_upgrade_together }}"}
   rescue:
     - name: upgrade | Announce the rollback
       ansible.builtin.debug:
-        msg: "{{ __minio_release }} failed; rolling back to {{ __minio_upgrade_plan.previous | default('nothing', true) }}"
+        msg: "{{ __minio.release.name }} failed; rolling back to {{ __minio_upgrade_plan.previous | default('nothing', true) }}"
       run_once: true
 
     - name: upgrade | Roll back to the previous release
@@ -66,16 +68,13 @@
         name: oracle1.minio.minio_server
         tasks_from: switch
       vars:
-        __minio_server_release_dir: "{{ __minio_server_install_dir }}/{{ __minio_upgrade_plan.previous }}"
-        # Roll back every host. Do not use ansible_play_hosts: after a node fails, it lists only the
-        # first host.
-        __minio_server_present: "{{ ansible_play_hosts_all }}"
+        __minio_server_request: {together: "{{ __minio_upgrade_together }}", release: "{{ __minio_upgrade_plan.previous }}"}
       when: __minio_upgrade_plan.previous | length > 0
 
     - name: upgrade | Report the failure
       ansible.builtin.fail:
         msg: >-
-          {{ __minio_release }} failed{{ ', and every node runs ' ~ __minio_upgrade_plan.previous ~ ' again'
+          {{ __minio.release.name }} failed{{ ', and every node runs ' ~ __minio_upgrade_plan.previous ~ ' again'
           if __minio_upgrade_plan.previous else '' }}. Cause:
           {{ ansible_play_hosts_all | map('extract', hostvars, ['ansible_failed_result', 'msg']) | select('defined') | first
           | default('see above') }}

@@ -11,5 +11,5 @@
   ansible.builtin.debug:
     msg: The hosts have all their credentials. Only users and service accounts are updated.
   run_once: true # noqa: run-once[task] one cluster for all hosts
-  when: __minio_hosts | map('extract', hostvars) | map(attribute='__minio_is_deployed', default=false) is all
+  when: __minio.hosts | map('extract', hostvars) | map(attribute='__minio_is_deployed', default=false) is all
   register: __minio_deployed

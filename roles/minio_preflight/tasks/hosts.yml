@@ -2,12 +2,8 @@
 - name: hosts | Run the host checks
   ansible.builtin.set_fact:
     __minio_preflight_result: >-
-      {{ __minio_preflight_compared | oracle1.minio.preflight_report(release=minio_release,
-      addresses=__minio_preflight_addresses,
-      variable_warnings=__minio_preflight_variables.warnings + __minio_preflight_manifest | oracle1.minio.manifest_problems(warnings=true)
-      + __minio_preflight_unheard + __minio_duplicates.warnings,
-      fault_warnings=__minio_preflight_lacking, ca_problems=__minio_preflight_ca_problems,
-      wants_plan=__minio_needs is not defined or not __minio_changing_tags or ansible_verbosity > 0) }}
+      {{ __minio.preflight.report(__minio_preflight_manifest | oracle1.minio.manifest_problems(warnings=true), __minio_duplicates.warnings,
+      __minio_preflight_ca_problems) }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 
 - name: hosts | Show the topology plan and the warnings

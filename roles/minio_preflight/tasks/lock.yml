@@ -7,7 +7,7 @@
     timeout: "{{ minio_lock_timeout }}"
   become: true
   delegate_to: "{{ __minio_preflight_holder }}"
-  loop: "{{ (__minio_pools[0].hosts | sort | reject('in', __minio_down) | list)[:2] }}"
+  loop: "{{ (__minio.pools[0].hosts | sort | reject('in', __minio_preflight_down | default(__minio.down)) | list)[:2] }}"
   loop_control:
     loop_var: __minio_preflight_holder
     label: "{{ __minio_preflight_holder }}"

@@ -14,6 +14,10 @@
 - name: Check the hosts
   ansible.builtin.import_tasks: hosts.yml
 
+- name: End if no node is down
+  ansible.builtin.meta: end_role
+  when: not __minio.is_frozen
+
 - name: Reject changes that are unsafe while a node is down
   ansible.builtin.include_role:
     name: oracle1.minio.minio_server
@@ -22,6 +26,5 @@
       become: true
       tags: [always]
   when:
-    - __minio_is_frozen
-    - __minio_is_server
+    - __minio.is_server
     - __minio_preflight_host.facts.pools | length > 0

@@ -1,10 +1,7 @@
 ---
 # This is the run's first connection to the hosts. A playbook that makes changes sets __minio_needs to say which hosts must be up, such as `all` or `quorum`.
 - name: members | Find the reachable hosts and lock the cluster
-  when:
-    - __minio_preflight_is_due
-    # A change through the API can restart the nodes, so a drill always checks whose they are.
-    - minio_lock | bool or __minio_preflight_needs != 'api' or minio_drill | bool
+  when: __minio.preflight.is_due
   block:
     - name: members | Query the hosts
       ansible.builtin.import_tasks: survey.yml
@@ -13,9 +10,9 @@
       ansible.builtin.import_tasks: lock.yml
       vars:
         # Ansible evaluates the loop of a skipped task, too. With minio_lock false, the hosts may not have been queried.
-        __minio_down: "{{ __minio_preflight_members.down | default([]) }}"
+        __minio_preflight_down: "{{ __minio_preflight_members.down | default([]) }}"
       when:
-        - __minio_preflight_changes
+        - __minio.preflight.changes
         - not __minio_preflight_members.foreign
 
     - name: members | Query the hosts again after waiting for another run's lock
@@ -34,14 +31,14 @@
       any_errors_fatal: false
       when:
         - inventory_hostname in __minio_preflight_members.down
-        - __minio_preflight_needs != 'api'
+        - __minio.preflight.needs != 'api'
 
     - name: members | Remove the digest of other variables
       oracle1.minio.host:
         files: "{{ __minio_undeployed }}"
       become: true
       delegate_to: "{{ __minio_preflight_member }}"
-      loop: "{{ ansible_play_hosts if __minio_preflight_changes and __minio_preflight_needs != 'api' else [] }}"
+      loop: "{{ ansible_play_hosts if __minio.preflight.changes and __minio.preflight.needs != 'api' else [] }}"
       loop_control:
         loop_var: __minio_preflight_member
         label: "{{ __minio_preflight_member }}"

@@ -1,11 +1,11 @@
 ---
 - name: release | Check that the release is in the catalogue
   ansible.builtin.assert:
-    that: __minio_preflight_release.release in __minio_preflight_known[__minio_preflight_release.component]
+    that: __minio_preflight_release.release in __minio.release.names(__minio_preflight_release.component)
     quiet: true
     fail_msg: >-
       The collection's release catalogue has no {{ __minio_preflight_release.component }} release '{{ __minio_preflight_release.release }}'. Set
-      {{ __minio_preflight_release.variable }} to one of {{ __minio_preflight_known[__minio_preflight_release.component] | join(', ') }},
+      {{ __minio_preflight_release.variable }} to one of {{ __minio.release.names(__minio_preflight_release.component) | join(', ') }},
       or define your own in minio_release_extra (docs/other_builds.md, "Add a release").
     success_msg: "{{ __minio_preflight_release.release }} is in the catalogue"
   loop:
@@ -16,14 +16,14 @@
     label: "{{ __minio_preflight_release.component }} {{ __minio_preflight_release.release }}"
   run_once: true # noqa: run-once[task] one release for all hosts
 
-- name: release | Print the open advisories of {{ __minio_release }}
+- name: release | Print the open advisories of {{ __minio.release.name }}
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_advisories.lines + [__minio_preflight_advice] }}"
+    msg: "{{ __minio.preflight.advisories.lines + [__minio_preflight_advice] }}"
   run_once: true # noqa: run-once[task] one release for all hosts
-  when: __minio_preflight_advisories.open | length > 0
+  when: __minio.preflight.advisories.open | length > 0
 
-- name: release | Print the open data integrity faults of {{ __minio_release }}
+- name: release | Print the open data integrity faults of {{ __minio.release.name }}
   ansible.builtin.debug:
-    msg: "{{ __minio_preflight_faults.lines + [__minio_preflight_advice] }}"
+    msg: "{{ __minio.preflight.faults.lines + [__minio_preflight_advice] }}"
   run_once: true # noqa: run-once[task] one release for all hosts
-  when: __minio_preflight_faults.open | length > 0
+  when: __minio.preflight.faults.open | length > 0

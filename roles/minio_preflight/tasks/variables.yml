@@ -8,7 +8,7 @@
       tls_source: "{{ minio_tls_source }}"
       drives: "{{ minio_server_drives | default([], true) }}"
       firewall_zones: "{{ minio_firewall_zones }}"
-      manage_hosts_file: "{{ __minio_names_are_written }}"
+      manage_hosts_file: "{{ __minio.names_are_written }}"
 
 - name: variables | Collect each host's variables
   ansible.builtin.set_fact:
@@ -23,15 +23,15 @@
   # Do not join the lists with `+`: its type error would hide a missing file or an undefined variable.
   ansible.builtin.set_fact:
     __minio_preflight_problems: >-
-      {{ [__minio_duplicates.problems, __minio_preflight_variables.problems, __minio_preflight_manifest | oracle1.minio.manifest_problems] | flatten }}
+      {{ [__minio_duplicates.problems, __minio.preflight.variables.problems, __minio_preflight_manifest | oracle1.minio.manifest_problems] | flatten }}
   run_once: true # noqa: run-once[task] checks all hosts at once
 
 - name: variables | Find the exact fix for drives that were added without a pool
   ansible.builtin.include_tasks: growth.yml
   when:
     - __minio_preflight_problems | length > 0
-    - __minio_preflight_variables.may_grow
-    - __minio_preflight_problems == __minio_preflight_variables.problems
+    - __minio.preflight.variables.may_grow
+    - __minio_preflight_problems == __minio.preflight.variables.problems
 
 - name: variables | Fail if a variable is invalid
   ansible.builtin.assert:

@@ -3,8 +3,8 @@
 minio_prometheus_listen_address: ""
 
 # External URLs of Prometheus, Alertmanager and the alert runbook. Notifications link to them.
-minio_prometheus_external_url: "{{ __minio_prometheus_link_host | oracle1.minio.url(__minio_scheme, minio_prometheus_port) }}"
-minio_prometheus_alertmanager_external_url: "{{ __minio_prometheus_link_host | oracle1.minio.url(__minio_scheme, minio_prometheus_alertmanager_port) }}"
+minio_prometheus_external_url: "{{ __minio.monitoring.link(minio_prometheus_port) }}"
+minio_prometheus_alertmanager_external_url: "{{ __minio.monitoring.link(minio_prometheus_alertmanager_port) }}"
 minio_prometheus_runbook_url: "{{ minio_prometheus_external_url.rstrip('/') }}/user/runbook.html"
 
 # Metrics retention by time and by size. "" means no size limit.

@@ -11,20 +11,18 @@
 # If a service exits because of its new configuration, this task fails and shows the end of the service's log.
 - name: Check that the monitoring services keep running
   oracle1.minio.host:
-    units: "{{ __minio_prometheus_plan.units }}"
+    units: "{{ __minio.monitoring.plan.units }}"
   when: __minio_prometheus_kept.stale | length > 0
   listen: minio_prometheus services
 
 - name: Wait until Prometheus and Alertmanager are ready
   ansible.builtin.uri:
-    url: >-
-      {{ hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url('private_ca' if __minio_tls else 'none', minio_prometheus_listen_address,
-      __minio_prometheus_inputs.ports[item], __minio_prometheus_inputs.external_urls[item]) }}/-/ready
+    url: "{{ __minio.monitoring.local_url(item, verified=false) }}/-/ready"
     url_username: "{{ minio_prometheus_web_user }}"
     url_password: "{{ minio_prometheus_web_password }}"
     force_basic_auth: true
     use_proxy: false
-    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
     # The request stays on this host, and a user's certificate might not cover 127.0.0.1.
     validate_certs: "{{ minio_tls_source != 'files' }}"
   register: __minio_prometheus_answer
@@ -32,7 +30,7 @@
   retries: 30
   delay: 1
   no_log: true
-  loop: "{{ ['prometheus', 'alertmanager'] if __minio_is_monitor else [] }}"
+  loop: "{{ ['prometheus', 'alertmanager'] if __minio.is_monitor else [] }}"
   loop_control:
     label: "{{ item }}"
   when: not ansible_check_mode

@@ -17,10 +17,10 @@
           - {path: "{{ __minio_prometheus_export }}/ca.crt", content: "{{ __minio_ca }}"}
           - {path: "{{ __minio_prometheus_export }}/runbook.html", content: "{{ lookup('ansible.builtin.file', 'runbook.html') }}"}
           - path: "{{ __minio_prometheus_export }}/scrape.yml"
-            content: "{{ __minio_prometheus_inputs | oracle1.minio.prometheus(external=true) | to_nice_yaml(indent=2, sort_keys=false) }}"
+            content: "{{ __minio.monitoring.scrape_config | to_nice_yaml(indent=2, sort_keys=false) }}"
           # That Prometheus has other targets, perhaps with the same job names.
           - path: "{{ __minio_prometheus_export }}/rules.yml"
-            content: "{{ lookup('oracle1.minio.template', 'rules.yml.j2') | replace('{job', '{cluster=' ~ minio_cluster_name | string | to_json ~ ', job') }}"
+            content: "{{ __minio.template('rules.yml.j2') | replace('{job', '{cluster=' ~ minio_cluster_name | string | to_json ~ ', job') }}"
 
     - name: export | Write the bearer token
       oracle1.minio.prometheus_token:

@@ -3,8 +3,8 @@
 - name: leave | Stop Alertmanager, and remove the passwords, tokens and receivers
   oracle1.minio.host:
     files:
-      - {path: "{{ __minio_prometheus_secrets_dir }}", state: absent}
-      - {path: "{{ __minio_prometheus_dir }}/alertmanager.yml", state: absent}
+      - {path: /etc/prometheus/secrets, state: absent}
+      - {path: /etc/prometheus/alertmanager.yml, state: absent}
     units:
       - {name: prometheus-alertmanager.service, state: stopped}
 

@@ -6,5 +6,5 @@
       - {name: prometheus-node-exporter.service, state: stopped}
     # A disabled timer would count as configuration drift if the host joins again.
     files:
-      - {path: "{{ __minio_prometheus_collector_units[0] }}", state: absent}
-      - {path: "{{ __minio_prometheus_collector_units[1] }}", state: absent}
+      - {path: /etc/systemd/system/oracle1-minio-collect.service, state: absent}
+      - {path: /etc/systemd/system/oracle1-minio-collect.timer, state: absent}

@@ -3,7 +3,7 @@
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
     tasks_from: alone
-  when: __minio_is_alone or __minio_lacks_addresses
+  when: __minio.is_alone(needs_addresses=true)
   tags: [always]
 
 - name: Check the settings
@@ -11,11 +11,11 @@
 
 - name: Install the upstream archives if the distribution has no packages
   ansible.builtin.include_tasks: archives.yml
-  when: not __minio_prometheus_is_packaged
+  when: not __minio.monitoring.is_packaged
 
 - name: Prepare the credentials for Prometheus and Alertmanager
-  ansible.builtin.include_tasks: "{{ 'monitor' if __minio_is_monitor else 'export' }}.yml"
-  when: __minio_is_monitor or not __minio_monitors
+  ansible.builtin.include_tasks: "{{ 'monitor' if __minio.is_monitor else 'export' }}.yml"
+  when: __minio.is_monitor or not __minio.monitors
 
 - name: Remove the account of earlier releases
   ansible.builtin.include_role:
@@ -27,7 +27,7 @@
   when:
     - "'prometheus' in __minio_possible_accounts"
     # A monitor that this run leaves out still has the token of that account.
-    - __minio_monitors is subset(ansible_play_hosts)
+    - __minio.monitors is subset(ansible_play_hosts)
 
 - name: Configure and start the monitoring services
   ansible.builtin.import_tasks: service.yml

@@ -4,11 +4,16 @@
 
 - name: monitor | Install the packages, and write the secrets and the web password
   oracle1.minio.host:
-    packages: "{{ __minio_prometheus_plan.packages }}"
-    users: "{{ [{'name': 'prometheus', 'groups': [__minio_tls_group]}] if __minio_tls else [] }}"
+    packages: "{{ __minio.monitoring.plan.packages }}"
+    users: "{{ [{'name': 'prometheus', 'groups': [__minio_tls_group]}] if __minio.tls else [] }}"
     owner: root
     group: prometheus
-    files: "{{ __minio_prometheus_secret_files | flatten }}"
+    files:
+      - {path: /etc/prometheus/secrets, state: directory, mode: "0750"}
+      - each: monitoring.secret_files
+      - {path: /etc/prometheus/web.yml, secret_template: web.yml.j2, mode: "0640", validate: "{{ __minio.monitoring.bin }}/promtool check web-config %s"}
+      - only_with: monitoring.has_secrets_inside
+        files: ["{{ dict(__minio_prometheus_alertmanager_file, secret_template='alertmanager.yml.j2') }}"]
   module_defaults:
     ansible.builtin.apt:
       install_recommends: false

@@ -20,7 +20,7 @@
   ansible.builtin.package:
     name: "{{ __minio_prometheus_removal.packages }}"
     state: absent
-  when: __minio_prometheus_is_packaged
+  when: __minio.monitoring.is_packaged
   module_defaults:
     ansible.builtin.apt:
       purge: true

@@ -6,11 +6,11 @@
   register: __minio_diagnose_changes
   # The table names a node that was not searched.
   ignore_unreachable: true
-  when: __minio_is_server
+  when: __minio.is_server
 
 - name: changes | Show who has written and deleted
   ansible.builtin.debug:
     msg: >-
-      {{ dict(__minio_servers | zip(__minio_servers | map('extract', hostvars) | map(attribute='__minio_diagnose_changes', default={'unreachable': true})))
+      {{ dict(__minio.servers | zip(__minio.servers | map('extract', hostvars) | map(attribute='__minio_diagnose_changes', default={'unreachable': true})))
       | oracle1.minio.change_table(minio_diagnose_object) }}
   run_once: true

@@ -1,8 +1,8 @@
 ---
 - name: Check this host's certificate
   oracle1.minio.endpoint_info:
-    url: "{{ __minio_report_probe_url }}"
-    ca_path: "{{ __minio_ca_file if __minio_report_probe_url is match('https') else omit }}"
+    url: "{{ __minio.report.probe_url }}"
+    ca_path: "{{ __minio.ca_file if __minio.report.probe_url is match('https') else omit }}"
   register: __minio_report_probe
   # An unreachable host is listed in the report and must not stop the run.
   ignore_unreachable: true

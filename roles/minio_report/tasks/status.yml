@@ -2,10 +2,10 @@
 # Of a host that only monitors, it matters only whether it is up: the first that is gets the queries.
 - name: status | Check this host's certificate and services
   oracle1.minio.endpoint_info:
-    url: "{{ __minio_report_probe_url }}"
-    ca_path: "{{ __minio_ca_file if __minio_report_probe_url is match('https') else omit }}"
-    services: "{{ __minio_report_units }}"
-    acme: "{{ __minio_report_acme or omit }}"
+    url: "{{ __minio.report.probe_url }}"
+    ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
+    services: "{{ __minio.report.units }}"
+    acme: "{{ __minio.report.acme or omit }}"
   register: __minio_report_probe
   become: true
   # The screen names an unreachable host.
@@ -20,10 +20,10 @@
   oracle1.minio.status:
     retries: 1
     cluster: "{{ minio_cluster_name }}"
-    nodes: "{{ __minio_nodes }}"
-    probes: "{{ dict(__minio_report_probed | zip(__minio_report_probed | map('extract', hostvars, '__minio_report_probe'))) }}"
-    repairs: "{{ __minio_report_repairs }}"
-    prometheus_url: "{{ __minio_report_prometheus_url }}"
+    nodes: "{{ __minio.nodes }}"
+    probes: "{{ __minio.report.status_probes }}"
+    repairs: "{{ __minio.report.repairs }}"
+    prometheus_url: "{{ __minio.report.prometheus_url }}"
     prometheus_user: "{{ minio_prometheus_web_user }}"
     prometheus_password: "{{ minio_prometheus_web_password }}"
   register: __minio_status

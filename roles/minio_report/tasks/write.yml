@@ -3,7 +3,7 @@
   oracle1.minio.report:
     path: "{{ minio_report_path | expanduser | realpath }}"
     title: MinIO cluster {{ minio_cluster_name }}
-    prometheus_url: "{{ __minio_report_prometheus_url }}"
+    prometheus_url: "{{ __minio.report.prometheus_url }}"
     prometheus_user: "{{ minio_prometheus_web_user }}"
     prometheus_password: "{{ minio_prometheus_web_password }}"
     prometheus_ca: "{{ __minio_ca or omit }}"
@@ -11,11 +11,11 @@
     cluster: "{{ minio_cluster_name }}"
     hours: "{{ minio_report_hours }}"
     info: "{{ __minio_report_info.info }}"
-    balancers: "{{ __minio_balancers }}"
+    balancers: "{{ __minio.balancers }}"
     probes: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__minio_report_probe'))) }}"
     advisories: >-
-      {{ (__minio_release_builds.entries
-      | oracle1.minio.advisories('server', __minio_release, __minio_releases.advisories, minio_preflight_accept_advisories | default([]))).open }}
+      {{ (__minio.release.entries
+      | oracle1.minio.advisories('server', __minio.release.name, __minio.release.known.advisories, minio_preflight_accept_advisories | default([]))).open }}
     drift: "{{ __minio_report_drift.results | default(omit) }}"
   delegate_to: localhost
   run_once: true

@@ -200,13 +200,29 @@ argument_specs:
 
   service:
     short_description: Internal. Start stopped servers, and restart those with an outdated binary or configuration
-    description:
-      - When the list of pools changes, pass the nodes of the new pools in C(__minio_server_added), an empty list if a pool is removed.
-        It is not an option, because callers may pass an undefined value.
+    description: For the roles and playbooks of this collection.
+    options: &request
+      __minio_server_request:
+        description: What the caller wants of the restart. The class C(Request) of C(_model/restart.py) describes the keys.
+        type: dict
+        options:
+          restart_all: {type: bool}
+          is_maintenance: {type: bool}
+          together: {type: str}
+          added: {type: list, elements: str}
+          release: {type: str}
 
   restart:
-    short_description: Internal. Do a rolling restart of all nodes
-    description: For the roles and playbooks of this collection. With C(__minio_server_is_maintenance), C(--limit) chooses the nodes.
+    short_description: Internal. Do a rolling restart of all nodes, or say that it is postponed
+    description: For the roles and playbooks of this collection.
+    options:
+      __minio_server_request:
+        description: As for C(service).
+        type: dict
+        required: true
+        options:
+          restart_all: {type: bool, required: true, choices: [true]}
+          is_maintenance: {type: bool}
 
   restart_node:
     short_description: Internal. Restart this node if the cluster keeps write quorum
@@ -255,17 +271,7 @@ argument_specs:
   switch:
     short_description: Internal. Activate a release that is on the nodes, and restart them
     description: For the roles and playbooks of this collection.
-    options:
-      __minio_server_release_dir:
-        description: Directory of the release to activate. That of C(minio_release) if unset. A rollback passes the previous one.
-        type: str
-      __minio_server_present:
-        description: The hosts that take part. C(ansible_play_hosts) if unset. A rescue block passes all hosts, including failed ones.
-        type: list
-        elements: str
-      __minio_server_together:
-        description: The reason to restart all nodes at once. A rolling restart if empty or unset.
-        type: str
+    options: *request
 
   stop:
     short_description: Internal. Stop and disable MinIO and the healer

@@ -7,5 +7,5 @@
 
 - name: compare | Compare the running server with the inventory
   oracle1.minio.server_info:
-    environment: "{{ lookup('oracle1.minio.template', 'environment.j2') }}"
+    environment: "{{ __minio.template('environment.j2') }}"
   register: __minio_server_state

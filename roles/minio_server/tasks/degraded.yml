@@ -8,7 +8,7 @@
 - name: degraded | Reject changes that need all nodes
   ansible.builtin.fail:
     msg: >-
-      Nothing was changed. {{ __minio_down | intersect(__minio_nodes) | join(', ') }} is down, and a change of
-      {{ __minio_server_blocked | join(', ') }} needs a restart of every node. Bring the host back, or revert this change in the
+      Nothing was changed. {{ __minio.down | intersect(__minio.nodes) | join(', ') }} is down, and a change of
+      {{ __minio.restart.blocked | join(', ') }} needs a restart of every node. Bring the host back, or revert this change in the
       inventory until then. To change the root credentials anyway, add -e minio_server_allow_down=true, which restarts all reachable nodes at once.
-  when: __minio_server_blocked | length > 0
+  when: __minio.restart.blocked | length > 0

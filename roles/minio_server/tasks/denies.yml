@@ -1,12 +1,12 @@
 ---
 - name: denies | Read the bucket policies of a server that ignores their Deny
   oracle1.minio.bucket_policy_info:
-    drives: "{{ __minio_server_paths }}"
+    drives: "{{ __minio.server.paths }}"
     hosts: "{{ ['127.0.0.1', minio_server_listen_address | regex_replace('[][]', ''), inventory_hostname] | select | list }}"
     access_key: "{{ __minio_administrator.access_key | default(omit) }}"
     secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
   register: __minio_server_policies
-  when: __minio_preflight_host.facts.running_release | default('') != __minio_release
+  when: __minio_preflight_host.facts.running_release | default('') != __minio.release.name
 
 - name: denies | Reject a Deny that would lock users out
   ansible.builtin.assert:
@@ -20,5 +20,5 @@
     __minio_server_errors: "{{ __minio_server_answers | map(attribute='error', default='') | select | unique }}"
     __minio_server_denied: "{{ __minio_server_answers | map(attribute='policies', default={}) | combine }}"
     __minio_server_lockouts: >-
-      {{ __minio_server_denied | oracle1.minio.lockouts(__minio_tls)
+      {{ __minio_server_denied | oracle1.minio.lockouts(__minio.tls)
       + __minio_server_errors | map('regex_replace', '^', 'the policies are unknown: ') | list }}

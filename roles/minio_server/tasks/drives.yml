@@ -8,7 +8,7 @@
     users: "{{ [__minio_server_account] }}"
     owner: root
     group: root
-    files: "{{ __minio_server_drive_files | flatten }}"
+    files: "{{ __minio_server_drive_files }}"
 
 - name: drives | Hand the new drives to the running server
   ansible.builtin.import_tasks: chown_drives.yml

@@ -1,7 +1,7 @@
 ---
 - name: format | Show which devices would be formatted
   ansible.builtin.debug:
-    msg: XFS would be created on {{ __minio_server_drive_plan.drives | selectattr('make') | map(attribute='device') | join(', ') }}
+    msg: XFS would be created on {{ __minio.server.drive_plan.drives | selectattr('make') | map(attribute='device') | join(', ') }}
   changed_when: true
   when: ansible_check_mode
 
@@ -14,7 +14,7 @@
     dev: "{{ __minio_server_drive.device }}"
     fstype: xfs
     force: false
-  loop: "{{ __minio_server_drive_plan.drives | selectattr('make') }}"
+  loop: "{{ __minio.server.drive_plan.drives | selectattr('make') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.device }}"

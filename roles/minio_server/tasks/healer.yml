@@ -3,15 +3,22 @@
   oracle1.minio.host:
     owner: root
     group: root
-    files: "{{ __minio_healer_files | flatten if __minio_healer_wanted else __minio_healer_removed }}"
-    units:
-      - name: "{{ __minio_healer_unit }}"
-        state: "{{ 'started' if __minio_healer_wanted else 'stopped' }}"
-        reads: "{{ [{'files': __minio_healer_read}] if __minio_healer_wanted else [] }}"
+    files:
+      - only_with: healer.is_wanted
+        files:
+          - {path: /usr/local/lib/minio_healer/module_utils/_api, state: directory}
+          - {path: /usr/local/lib/minio_healer/module_utils/_node, state: directory}
+          - {path: /etc/minio, state: directory}
+          - each: healer.code
+          - {path: /etc/minio/healer.json, secret_template: healer.json.j2, mode: "0600"}
+          - {path: /etc/systemd/system/minio-healer.service, template: minio-healer.service.j2}
+      - unless: healer.is_wanted
+        files: "{{ __minio_healer_removed }}"
+    units: "{{ __minio.healer.units }}"
   register: __minio_healer_kept
 
 - name: healer | Restart minio-healer if its files changed
   ansible.builtin.systemd_service:
-    name: "{{ __minio_healer_unit }}"
+    name: minio-healer.service
     state: restarted
   when: __minio_healer_kept.stale | length > 0

@@ -3,7 +3,7 @@
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
     tasks_from: alone
-  when: __minio_is_alone or __minio_lacks_addresses
+  when: __minio.is_alone(needs_addresses=true)
   tags: [always]
 
 - name: Install the Python library for restarts and the healer
@@ -16,11 +16,11 @@
   block:
     - name: Configure the server
       ansible.builtin.import_tasks: prepare.yml
-      when: not __minio_is_frozen
+      when: not __minio.is_frozen
 
     - name: Show the changes that are deferred while a node is down
       ansible.builtin.include_tasks: report_pending.yml
-      when: __minio_is_frozen
+      when: __minio.is_frozen
 
 - name: Start or restart MinIO and wait until it is healthy
   ansible.builtin.import_tasks: service.yml

@@ -7,7 +7,7 @@
     timeout: "{{ minio_lb_drain_timeout | default(omit) }}"
   when:
     - minio_lb_address | length > 0
-    - __minio_is_balancer and __minio_balancers | length > 1
+    - __minio.is_balancer and __minio.balancers | length > 1
 
 - name: maintain | Run your own tasks
   ansible.builtin.include_tasks: "{{ minio_server_maintenance_tasks | realpath if minio_server_maintenance_tasks is file else minio_server_maintenance_tasks }}"

@@ -6,6 +6,4 @@
 
 - name: mount | Format and mount the drives that need it
   ansible.builtin.include_tasks: mount_drives.yml
-  when: >-
-    __minio_server_drive_plan.problems | length > 0
-    or __minio_server_drive_plan.drives | selectattr('due') | length > 0
+  when: __minio.server.must_mount

@@ -1,17 +1,17 @@
 ---
 - name: mount_drives | Reject unusable drives
   ansible.builtin.assert:
-    that: __minio_server_drive_plan.problems | length == 0
-    fail_msg: "{{ __minio_server_drive_plan.problems | join('; ') }}"
+    that: __minio.server.drive_plan.problems | length == 0
+    fail_msg: "{{ __minio.server.drive_plan.problems | join('; ') }}"
     quiet: true
 
 - name: mount_drives | Create file systems
   ansible.builtin.include_tasks: format.yml
-  when: __minio_server_drive_plan.drives | selectattr('make') | length > 0
+  when: __minio.server.drive_plan.drives | selectattr('make') | length > 0
 
 - name: mount_drives | Write-protect the mount points
   ansible.builtin.include_tasks: mount_point.yml
-  loop: "{{ __minio_server_drive_plan.drives | rejectattr('mounted') }}"
+  loop: "{{ __minio.server.drive_plan.drives | rejectattr('mounted') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
@@ -26,7 +26,7 @@
       dump: "{{ __minio_server_drive.line.dump }}"
       passno: "{{ __minio_server_drive.line.passno }}"
     state: present
-  loop: "{{ __minio_server_drive_plan.drives | selectattr('due') }}"
+  loop: "{{ __minio.server.drive_plan.drives | selectattr('due') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
@@ -40,11 +40,11 @@
   ansible.posix.mount:
     <<: *line
     state: mounted
-  loop: "{{ __minio_server_drive_plan.drives | rejectattr('mounted') }}"
+  loop: "{{ __minio.server.drive_plan.drives | rejectattr('mounted') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
 
 - name: mount_drives | Check the mounted drives
   ansible.builtin.include_tasks: facts.yml
-  when: __minio_server_drive_plan.drives | rejectattr('mounted') | length > 0
+  when: __minio.server.drive_plan.drives | rejectattr('mounted') | length > 0

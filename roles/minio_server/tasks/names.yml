@@ -3,4 +3,4 @@
   oracle1.minio.host:
     owner: root
     group: root
-    files: "{{ __minio_server_names }}"
+    files: [{each: server.name_files}]

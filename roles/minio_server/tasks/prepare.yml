@@ -9,15 +9,11 @@
     msg: >-
       {{ inventory_hostname }} was installed without encryption at rest, which cannot be turned off again. Set minio_server_encryption
       to buckets or none in group_vars/all (docs/encryption.md#switch-it-on-in-an-existing-cluster).
-  when:
-    - __minio_server_seen.facts.encryption.plain
-    - __minio_server_has_key
-    - minio_server_encryption == 'buckets'
-    - "'minio_server_encryption' not in hostvars[inventory_hostname]"
+  when: __minio.server.would_encrypt_by_default
 
 - name: prepare | Copy the release, unless all nodes have the same intact binary
   ansible.builtin.include_tasks: stage.yml
-  when: __minio_server_binaries | length != 1 or not __minio_server_binaries[0].endswith('  ' ~ __minio_server_release_binary)
+  when: not __minio.server.is_staged
 
 - name: prepare | Configure the MinIO user, sysctls, files and systemd unit
   oracle1.minio.host:
@@ -26,7 +22,9 @@
     kernel_files: "{{ __minio_server_kernel_files if minio_server_tuning | bool else {} }}"
     owner: root
     group: root
-    files: "{{ __minio_server_files | flatten }}"
+    files:
+      - each: server.name_files
+      - files: "{{ __minio_server_files }}"
   register: __minio_server_kept
 
 - name: prepare | Hand new drives to the running server

@@ -2,7 +2,7 @@
 - name: release | Download or build the release
   oracle1.minio.release:
     wanted: "{{ __minio_release_wanted | selectattr('component', 'in', __minio_release_components | default(['server', 'client'])) }}"
-    catalogue: "{{ __minio_release_builds.entries }}"
+    catalogue: "{{ __minio.release.entries }}"
     source: "{{ minio_release_source }}"
     cache_dir: "{{ minio_release_cache_dir }}"
     files: "{{ minio_release_files }}"

@@ -15,7 +15,7 @@
   # Use find, because no Ansible module empties a directory without removing it. Paths with no mounted drive are skipped.
   ansible.builtin.command:
     argv: [find, "{{ __minio_server_drive.path }}", -mindepth, "1", -maxdepth, "1", -print, -exec, rm, -rf, --one-file-system, "{}", +]
-  loop: "{{ __minio_server_drive_plan.drives | selectattr('mounted') if minio_server_destroy_data | bool else [] }}"
+  loop: "{{ __minio.server.drive_plan.drives | selectattr('mounted') if minio_server_destroy_data | bool else [] }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"
@@ -24,7 +24,7 @@
 
 - name: remove | Unmount the drives
   ansible.builtin.include_tasks: unmount.yml
-  loop: "{{ __minio_server_drive_plan.drives | selectattr('mount') }}"
+  loop: "{{ __minio.server.drive_plan.drives | selectattr('mount') }}"
   loop_control:
     loop_var: __minio_server_drive
     label: "{{ __minio_server_drive.path }}"

@@ -10,7 +10,7 @@
   oracle1.minio.host:
     owner: root
     group: root
-    files: "{{ __minio_server_files | flatten | rejectattr('path', 'eq', __minio_server_name_block.path) }}"
+    files: "{{ __minio_server_files }}"
   check_mode: true
   changed_when: false
   register: __minio_server_deferred

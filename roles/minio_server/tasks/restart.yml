@@ -1,12 +1,10 @@
 ---
 - name: restart | Do a rolling restart
   ansible.builtin.import_tasks: service.yml
-  vars:
-    __minio_server_restart_all: true
-  when: not __minio_is_frozen
+  when: not __minio.is_frozen
 
 - name: restart | Report that the restart is deferred
   ansible.builtin.debug:
     msg: "Pending: a new setting needs a rolling restart, which is postponed until all nodes are back online."
   run_once: true # noqa: run-once[task] one cluster for all hosts
-  when: __minio_is_frozen
+  when: __minio.is_frozen

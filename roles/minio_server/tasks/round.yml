@@ -28,7 +28,7 @@
     - __minio_server_round.kind == 'alone'
     - inventory_hostname in __minio_server_round.nodes
     - minio_server_maintenance_tasks | length > 0 or minio_server_reboot | bool
-    - minio_lb_address | length > 0 and __minio_is_balancer and __minio_balancers | length > 1
+    - minio_lb_address | length > 0 and __minio.is_balancer and __minio.balancers | length > 1
     - not minio_server_allow_outage | bool
 
 # If all nodes restart at once, the load balancers pause requests. A write in progress could otherwise be lost, along with the object that it overwrites.
@@ -73,7 +73,7 @@
   run_once: true # noqa: run-once[task] one step for all hosts
   when:
     - __minio_server_round.kind != 'alone'
-    - __minio_server_restart_all | default(false)
+    - __minio.restart.request.restart_all
     - minio_server_maintenance_tasks | length > 0 or minio_server_reboot | bool
 
 # Repeat the quorum check before a reboot. Draining and the user's maintenance tasks can take long, and another node might have failed since.
@@ -105,8 +105,8 @@
     __minio_server_action: held
   when:
     - __minio_server_round.kind == 'together'
-    - __minio_nodes | difference(__minio_server_round.nodes) | length == 0
-    - __minio_nodes | length > 1
+    - __minio.nodes | difference(__minio_server_round.nodes) | length == 0
+    - __minio.nodes | length > 1
 
 - name: round | Start or restart the node
   ansible.builtin.import_tasks: node.yml
@@ -119,7 +119,7 @@
     name: oracle1.minio.minio_lb
     tasks_from: drain
   vars:
-    minio_lb_drained: "{{ __minio_server_drained }}"
+    minio_lb_drained: "{{ __minio.drained }}"
   when:
     - __minio_server_round.resumes
     - inventory_hostname in __minio_server_round.nodes

@@ -3,7 +3,7 @@
 # controller builds or downloads the release only if no node has it.
 - name: stage | Check the bucket policies
   ansible.builtin.include_tasks: denies.yml
-  when: __minio_checks_denies
+  when: __minio.release.checks_denies
 
 - name: stage | Read the checksums of the binaries on all nodes
   # Exit status 1: the binary is missing, or does not match its stored checksum.
@@ -12,9 +12,9 @@
       - sh
       - -c
       - 'sha256sum --check --status "$0.sha256" && cat "$0.sha256" || { sha256sum "$0"; exit 1; }'
-      - "{{ __minio_server_release_binary }}"
+      - "{{ __minio.server.binary }}"
   delegate_to: "{{ __minio_server_node }}"
-  loop: "{{ [inventory_hostname] + __minio_nodes | difference(ansible_play_hosts_all + __minio_down) }}"
+  loop: "{{ [inventory_hostname] + __minio.nodes | difference(ansible_play_hosts_all + __minio.down) }}"
   loop_control:
     loop_var: __minio_server_node
     label: "{{ __minio_server_node }}"
@@ -27,4 +27,4 @@
 
 - name: stage | Copy the binary to nodes that lack it
   ansible.builtin.include_tasks: copy_binary.yml
-  when: __minio_server_lacks_binary or __minio_server_found.results[0].rc != 0
+  when: __minio.server.lacks_binary or __minio_server_found.results[0].rc != 0

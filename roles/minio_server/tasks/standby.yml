@@ -6,7 +6,7 @@
     timeout: 1
     vip: "{{ minio_lb_address }}"
   delegate_to: "{{ item }}"
-  loop: "{{ __minio_balancers | reject('in', [inventory_hostname] + __minio_down) }}"
+  loop: "{{ __minio.balancers | reject('in', [inventory_hostname] + __minio.down) }}"
   loop_control:
     label: "{{ item }}"
   register: __minio_server_standbys

@@ -7,13 +7,13 @@
 
 - name: verify_binary | Read the checksum of the binary
   ansible.builtin.stat:
-    path: "{{ __minio_server_release_binary }}"
+    path: "{{ __minio.server.binary }}"
     checksum_algorithm: sha256
   register: __minio_server_staged
 
 - name: verify_binary | Read the version of the binary
   ansible.builtin.command:
-    argv: ["{{ __minio_server_release_binary }}", --version]
+    argv: ["{{ __minio.server.binary }}", --version]
   changed_when: false
   register: __minio_server_version
   when: __minio_server_staged.stat.exists
@@ -21,10 +21,10 @@
 - name: verify_binary | Verify the checksum and version of the binary
   ansible.builtin.assert:
     that:
-      - __minio_server_checksum is match(__minio_server_staged.stat.checksum)
-      - __minio_release in __minio_server_version.stdout
+      - __minio.server.checksum is match(__minio_server_staged.stat.checksum)
+      - __minio.release.name in __minio_server_version.stdout
     fail_msg: >-
-      The binary {{ __minio_server_release_binary }} on {{ inventory_hostname }} is not the release {{ __minio_release }} with the checksum
-      {{ __minio_server_checksum | split | first }}. Remove the binary's directory and run the playbook again. Nothing else was changed on the node.
+      The binary {{ __minio.server.binary }} on {{ inventory_hostname }} is not the release {{ __minio.release.name }} with the checksum
+      {{ __minio.server.checksum | split | first }}. Remove the binary's directory and run the playbook again. Nothing else was changed on the node.
     quiet: true
   when: not ansible_check_mode

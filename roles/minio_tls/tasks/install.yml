@@ -17,7 +17,7 @@
     tasks_from: stop
     apply:
       tags: [always]
-  when: minio_tls_source == 'private_ca' and __minio_is_server and inventory_hostname in __minio_tls_ca.replaced
+  when: minio_tls_source == 'private_ca' and __minio.is_server and inventory_hostname in __minio_tls_ca.replaced
 
 - name: install | Install the key and the certificate
   ansible.builtin.include_tasks: "{{ minio_tls_source }}.yml"
@@ -28,8 +28,8 @@
 - name: install | Check the installed certificate
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
-    peers: "{{ __minio_peer_query.peers }}"
-    targets: "{{ __minio_peer_query.targets }}"
+    peers: "{{ __minio.system.query.peers }}"
+    targets: "{{ __minio.system.query.targets }}"
   register: __minio_host_state
 
 - name: install | Let the host renew its certificate

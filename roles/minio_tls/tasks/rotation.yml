@@ -7,7 +7,7 @@
     success_msg: The CA can be rotated
     quiet: true
   vars:
-    __minio_tls_missing: "{{ __minio_hosts | difference(ansible_play_hosts) | join(', ') }}"
+    __minio_tls_missing: "{{ __minio.hosts | difference(ansible_play_hosts) | join(', ') }}"
     __minio_tls_problems:
       - "{{ 'minio_tls_source is ' ~ minio_tls_source ~ ' and must be private_ca: with files, put both CAs into minio_tls_ca_file yourself'
         if minio_tls_source != 'private_ca' else '' }}"
@@ -19,8 +19,8 @@
 - name: rotation | Check the installed certificates
   oracle1.minio.host_facts:
     certs_dir: "{{ minio_tls_dir }}"
-    peers: "{{ __minio_peer_query.peers }}"
-    targets: "{{ __minio_peer_query.targets }}"
+    peers: "{{ __minio.system.query.peers }}"
+    targets: "{{ __minio.system.query.targets }}"
   register: __minio_host_state
   become: true
 

@@ -3,13 +3,6 @@ __minio_tls_packages:
   Debian: [python3-cryptography]
   RedHat: [python3-cryptography]
 
-# The subject alternative names that this host's certificate needs.
-__minio_tls_needed: >-
-  {{ [inventory_hostname, inventory_hostname_short, ansible_host | default(inventory_hostname),
-      hostvars[inventory_hostname] | oracle1.minio.peer_address, hostvars[inventory_hostname] | oracle1.minio.entry_address, 'localhost', '127.0.0.1']
-  | oracle1.minio.tls_names(ansible_facts | oracle1.minio.client_addresses, is_server=__minio_is_server, is_balancer=__minio_is_balancer,
-  shared_name=minio_tls_shared_name, vip=minio_lb_address, domain=minio_domain, extra=minio_tls_extra_names) }}
-
 # The CAs of other sites, which MinIO must trust.
 __minio_tls_extra: "{{ [minio_tls_extra_authorities, minio_backup_site.ca | default('')] | select | join(__minio_tls_newline) }}"
 __minio_tls_newline: "\n"
@@ -18,7 +11,7 @@ __minio_tls_current: "{{ __minio_host_state.facts.certificates }}"
 __minio_tls_status: >-
   {{ __minio_tls_current | oracle1.minio.tls_status(__minio_tls_current.certificate | community.crypto.x509_certificate_info
   if __minio_tls_current.certificate else {},
-  host=inventory_hostname, needed=__minio_tls_needed, ca=__minio_tls_ca, extra_cas=__minio_tls_extra,
+  host=inventory_hostname, needed=__minio.system.certificate_names, ca=__minio_tls_ca, extra_cas=__minio_tls_extra,
   group=__minio_tls_group, renew_before_days=minio_tls_renew_before_days | int,
   validity_days=minio_tls_validity_days | int, years=minio_tls_renew_years | int) }}
 __minio_tls_renews: "{{ minio_tls_source == 'private_ca' and minio_tls_renew_years | int > 0 }}"
@@ -26,7 +19,6 @@ __minio_tls_renewer: /usr/local/lib/minio-renew/minio_renew.py
 
 # The services on this host that present its certificate, as host:port.
 __minio_tls_services: >-
-  {{ ([inventory_hostname ~ ':' ~ minio_server_api_port] if __minio_is_server else [])
-  + (['127.0.0.1:' ~ minio_lb_port] if __minio_is_balancer else [])
-  + ([hostvars[inventory_hostname] | oracle1.minio.grafana_prometheus_url(minio_tls_source, minio_prometheus_listen_address | default(''),
-  minio_prometheus_port, '') | urlsplit('netloc')] if __minio_is_monitor else []) }}
+  {{ ([inventory_hostname ~ ':' ~ minio_server_api_port] if __minio.is_server else [])
+  + (['127.0.0.1:' ~ minio_lb_port] if __minio.is_balancer else [])
+  + ([__minio.monitoring.local_url() | urlsplit('netloc')] if __minio.is_monitor else []) }}

@@ -9,13 +9,13 @@
       - path: "{{ __minio_watchdog_program | dirname }}"
         state: directory
       - path: "{{ __minio_watchdog_program }}"
-        content: "{{ lookup('ansible.builtin.file', 'minio_watchdog.py', rstrip=false) }}"
+        src: minio_watchdog.py
         mode: "0755"
       - path: "{{ __minio_watchdog_settings }}"
-        content: "{{ lookup('oracle1.minio.template', 'settings.json.j2') | string }}"
+        template: settings.json.j2
         validate: python3 -m json.tool %s
       - path: "{{ __minio_watchdog_unit_file }}"
-        content: "{{ lookup('oracle1.minio.template', 'minio-watchdog.service.j2') }}"
+        template: minio-watchdog.service.j2
     units:
       - name: "{{ __minio_watchdog_unit }}"
   register: __minio_watchdog_kept

@@ -3,11 +3,16 @@
   ansible.builtin.include_role:
     name: oracle1.minio.minio_preflight
     tasks_from: alone
-  when: __minio_is_alone or __minio_lacks_addresses
+  when: __minio.is_alone(needs_addresses=true)
   tags: [always]
 
 - name: Install and start the watchdog
   ansible.builtin.import_tasks: install.yml
+  when: minio_watchdog_enabled | bool
+  tags: [minio_watchdog_install]
+
+- name: End if the watchdog is wanted
+  ansible.builtin.meta: end_role
   when: minio_watchdog_enabled | bool
   tags: [minio_watchdog_install]
 
@@ -16,5 +21,4 @@
     file: remove.yml
     apply:
       tags: [minio_watchdog_install]
-  when: not minio_watchdog_enabled | bool
   tags: [minio_watchdog_install]

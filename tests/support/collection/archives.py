@@ -88,7 +88,7 @@ def pack(path: Path, inside: str, programs: dict[str, Path]) -> str:
 def upstream() -> list[dict[str, Any]]:
     """Return the archives that the role pins, for this machine's architecture."""
     text = (ROOT / "roles/minio_prometheus/vars/main.yml").read_text()
-    variables = yaml.safe_load(text.replace("{{ __minio_architecture }}", ARCHITECTURE))
+    variables = yaml.safe_load(text.replace("{{ __minio.architecture }}", ARCHITECTURE))
     return variables["__minio_prometheus_archives"]
 
 

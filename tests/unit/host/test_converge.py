@@ -538,8 +538,8 @@ def test_package_module_runs_only_for_missing_packages_and_not_in_check_mode(
             run=lambda task_vars: {"changed": False, "msg": "it was there under another name"}
         )
 
-    def execute(task_vars: Any, module_args: Any = None) -> dict[str, Any]:
-        if module_args is not None:
+    def execute(task_vars: Any, module_args: Any) -> dict[str, Any]:
+        if "packages" not in module_args:
             # This is the action plugin's second call of the module, after it has installed the packages. The option `packages` must be gone.
             assert module_args == {"files": []} and calls
             return {"changed": False, "missing": [], "diff": []}

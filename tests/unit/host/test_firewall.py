@@ -180,10 +180,11 @@ def test_each_address_that_a_host_connects_from_is_allowed(named, peer, has, cho
             "inventory_hostname": "minio2",
             "minio_address": named,
             "ansible_facts": {"eth0": {"device": "eth0", "ipv4_secondaries": parts}},
-            "__minio_host_state": {"facts": {"sources": {peer: chosen}}},
         },
     }
-    found = host_addresses(hostvars, hostvars, [], vip="192.0.2.10")
+    found = host_addresses(
+        hostvars, hostvars, [], vip="192.0.2.10", routes={"minio2": {peer: chosen}}
+    )
     assert found["minio2"] == [named, *expected]
 
 

@@ -5,31 +5,7 @@
 
 from __future__ import annotations
 
-import pytest
-
-from ansible_collections.oracle1.minio.plugins.plugin_utils._network.lb_layout import (
-    node_status,
-    vrrp,
-)
-
-NODES = {
-    "minio1": {"__minio_preflight_host": {"facts": {}}},
-    "minio2": {"__minio_preflight_host": {"skipped": True}},
-    "minio3": {},
-}
-
-
-@pytest.mark.parametrize(
-    ("down", "up", "unchecked"),
-    [
-        (["minio3"], ["minio1", "minio2"], ["minio2"]),
-        (list(NODES), list(NODES), ["minio2", "minio3"]),
-    ],
-)
-def test_load_balancer_setup_ignores_minio_nodes_that_are_down_unless_all_are_down(
-    down, up, unchecked
-):
-    assert node_status(list(NODES), down, NODES) == {"up": up, "unchecked": unchecked}
+from ansible_collections.oracle1.minio.plugins.plugin_utils._network.lb_layout import vrrp
 
 
 def test_keepalived_uses_the_real_host_addresses_even_if_the_vpn_is_enabled():

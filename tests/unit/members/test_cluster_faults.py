@@ -140,7 +140,12 @@ def test_unreachable_monitor_fails_unless_its_check_only_warns():
     checks = [*verify_services.check_targets({"mon1": {}}), verify.check("drives", ["lost"], "")]
     assert verify_services.tolerate(checks, []) == checks and not checks[0]["ok"]
     assert verify_services.tolerate(checks, ["monitoring"]) == [
-        {"name": "monitoring", "ok": True, "detail": "WARNING: mon1: not reached"},
+        {
+            "name": "monitoring",
+            "status": "warning",
+            "ok": True,
+            "detail": "WARNING: mon1: not reached",
+        },
         checks[1],
     ]
 

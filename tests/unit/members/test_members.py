@@ -42,8 +42,14 @@ def installed(groups):
 
 def survey(groups, answers, **options):
     names = sorted({name for hosts in groups.values() for name in hosts})
-    hostvars = {name: {**variables(name), "__minio_member": answers[name]} for name in names}
-    return members.survey(names, hostvars, groups, cluster="prod", **{"survives": 1, **options})
+    hostvars = {name: variables(name) for name in names}
+    return members.survey(
+        {name: answers[name] for name in names},
+        hostvars,
+        groups,
+        cluster="prod",
+        **{"survives": 1, **options},
+    )
 
 
 def leaving(run):
@@ -73,8 +79,7 @@ def test_host_deleted_from_the_inventory_is_detected_from_the_stored_host_list()
     (line,) = members.waiting(run, {})
     assert "192.0.2.21" in line and "minio-lb-address" in line and "minio_forget_hosts=lb1" in line
     assert "lb1" in members.record(run, {}, "minio1", "prod")["members"]
-    done = {"lb1": {"__minio_has_left": True}}
-    assert "lb1" not in members.record(run, done, "minio1", "prod")["members"]
+    assert "lb1" not in members.record(run, {}, "minio1", "prod", gone=["lb1"])["members"]
     assert leaving(survey(GROUPS, answers, forget="lb2,lb1")) == {}
 
 
@@ -91,7 +96,7 @@ def test_minio_is_not_uninstalled_from_a_node_that_is_still_part_of_a_pool():
     fewer = {"minio_server": NODES[:2], "minio_lb": NODES[:2], "minio_monitoring": ["minio1"]}
     run = survey(fewer, installed(GROUPS))
     assert leaving(run) == {"minio3": ["load_balancer", "monitoring"]}
-    record = members.record(run, {"minio3": {"__minio_has_left": True}}, "minio1", "prod")
+    record = members.record(run, {}, "minio1", "prod", gone=["minio3"])
     assert record["members"]["minio3"]["parts"] == ["watchdog", "exporter", "server", "host"]
 
 
@@ -119,9 +124,15 @@ def test_removing_the_last_load_balancer_fails_unless_an_outage_is_allowed():
 
 def test_run_fails_if_limit_option_excludes_a_load_balancer_that_is_being_removed():
     answers = installed(GROUPS)
-    hostvars = {name: {**variables(name), "__minio_member": answers[name]} for name in NODES}
-    outside = [{**answers["minio1"], "__minio_outsider": "minio1"}]
-    run = members.survey(NODES[1:], hostvars, {**GROUPS, "minio_lb": NODES[1:]}, outside, "prod")
+    hostvars = {name: variables(name) for name in NODES}
+    outside = {"minio1": answers["minio1"]}
+    run = members.survey(
+        {name: answers[name] for name in NODES[1:]},
+        hostvars,
+        {**GROUPS, "minio_lb": NODES[1:]},
+        outside,
+        "prod",
+    )
     (problem,) = run["problems"]
     assert "minio1" in problem and "--limit" in problem
 

@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils import _preflight
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import hosts, specs
-from tests.unit.preflight.cluster import TASKS, Cluster, mentions
+from tests.unit.preflight.cluster import Cluster, mentions
 
 NOTHING = {"problems": [], "warnings": [], "table": []}
 
@@ -38,10 +38,6 @@ def test_variable_added_to_the_preflight_argument_spec_is_passed_to_the_checks(m
 
 def test_internal_preflight_options_do_not_duplicate_role_variables():
     assert not set(specs.role_settings({})) & set(hosts.RUN_OPTIONS)
-    text = (TASKS.parents[1] / "vars/main.yml").read_text(encoding="utf-8")
-    assert "minio_preflight_" not in text.partition("\n__minio_preflight_options:")[2].replace(
-        "__minio_preflight_", ""
-    )
 
 
 @pytest.mark.parametrize(("value", "expected"), [("false", False), ("yes", True), (True, True)])

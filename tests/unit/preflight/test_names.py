@@ -88,7 +88,7 @@ def test_own_variable_is_allowed_in_the_inventory_but_not_with_e(name):
 @pytest.mark.parametrize(
     "name",
     """
-    minio_configure_manifest_ocr vault_minio_master_secret my_minio_lb_port __minio_release domain release
+    minio_configure_manifest_ocr vault_minio_master_secret my_minio_lb_port __minio.release.name domain release
     http_proxy ansible_host awx_inventory_id awx_project_revision
     """.split(),
 )

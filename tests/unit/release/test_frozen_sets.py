@@ -67,8 +67,7 @@ def rules_for(catalogue: list[dict[str, Any]], running: str) -> list[str]:
     """Return the nginx rules of an update to the default build, while a node runs this one."""
     known = yaml.safe_load((ROOT / "roles/minio_lb/files/rules.yml").read_bytes())
     built = releases.builds(catalogue, DEFAULT)
-    hosts = {"node": {"__minio_preflight_host": {"facts": {"release": running}}}}
-    found = releases.rules(known, built["entries"], built["release"], ["node"], hosts)
+    found = releases.rules(known, built["entries"], [built["release"], running])
     return [rule["name"] for rule in found]
 
 

@@ -232,23 +232,12 @@ def test_nginx_keeps_blocking_a_vulnerability_until_every_node_runs_the_patched_
     built = releases.builds(role["releases"]["catalogue"], DEFAULT)
     facts = {True: {"release": built["release"]}, False: {"release": DEFAULT}}
     facts["selected"] = {"release": built["release"], "running_release": DEFAULT}
-    hosts = {
-        f"minio{number}": {"__minio_preflight_host": {"facts": facts[node]}}
-        if node in facts
-        else {}
-        for number, node in enumerate(nodes)
-    }
-    found = releases.rules(known, built["entries"], built["release"], hosts, hosts)
-    assert len(found) == needed
+    seen = [facts.get(node, {}) for node in nodes]
+    by_facts = [releases.of_node({}, one, []) for one in seen]
+    assert len(releases.rules(known, built["entries"], set().union(*by_facts))) == needed
 
-    asked = [
-        {"__minio_lb_node": name, "stdout_lines": [f"/{one}/minio" for one in facts[node].values()]}
-        if node in facts
-        else {"__minio_lb_node": name, "unreachable": True}
-        for name, node in zip(hosts, nodes)
-    ]
-    outside = dict.fromkeys(hosts, {"__minio_server_state": {"skipped": True}})
-    assert releases.rules(known, built["entries"], built["release"], hosts, outside, asked) == found
+    paths = [[f"/{name}/minio" for name in one.values()] for one in seen]
+    assert [releases.of_node({"skipped": True}, {}, one) for one in paths] == by_facts
 
 
 def chosen(role, *wanted):

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._server import node as server
@@ -31,11 +29,8 @@ UNMOUNTED = {**EMPTY, "mounted": False}
 def test_cluster_uses_the_most_common_intact_minio_binary_among_its_nodes(
     results, checksum, holders
 ):
-    hostvars = {
-        node: {"__minio_server_found": {"results": [{**result, "__minio_server_node": node}]}}
-        for node, result in zip(NODES, results)
-    }
-    assert server.majority_binary(NODES, hostvars) == {"checksum": checksum, "holders": holders}
+    checked = [{node: result} for node, result in zip(NODES, results)]
+    assert server.majority_binary(checked) == {"checksum": checksum, "holders": holders}
 
 
 @pytest.mark.parametrize(
@@ -50,11 +45,8 @@ def test_cluster_uses_the_most_common_intact_minio_binary_among_its_nodes(
     ],
 )
 def test_drive_is_new_only_if_its_whole_pool_is_known_to_be_empty(drives, mounted, new):
-    hostvars = {
-        node: {"__minio_server_seen": {"facts": {"drives": [drive]}}} if drive else {}
-        for node, drive in zip(NODES, drives)
-    }
-    found = server.empty_drives(drives[:1], POOLS, "minio1", hostvars)
+    seen = {node: [drive] if drive else [] for node, drive in zip(NODES, drives)}
+    found = server.empty_drives(seen, POOLS, "minio1")
     assert found == {"mounted": mounted, "new": new}
 
 
@@ -94,35 +86,6 @@ def test_quorum_and_healing_checks_are_selected_by_the_kind_of_node_restart(
 ):
     found = server.restart_checks(step, action, repeated)
     assert [name for name, wanted in found.items() if wanted] == checks.split()
-
-
-def balancer(*drained: str, held: bool = False) -> dict[str, Any]:
-    state = {"drained": list(drained), "held": held}
-    return {"__minio_preflight_host": {"facts": {"load_balancer": state}}}
-
-
-@pytest.mark.parametrize(
-    ("second", "down", "current"),
-    [
-        (balancer("minio3"), [], True),
-        (balancer(), [], False),
-        (balancer("minio3", held=True), [], False),
-        ({}, [], False),
-        ({}, ["lb2"], True),
-        ({}, ["lb1", "lb2"], False),
-    ],
-)
-def test_routing_is_up_to_date_if_every_reachable_load_balancer_drains_the_right_nodes(
-    second, down, current
-):
-    hostvars = {"lb1": balancer("minio3"), "lb2": second}
-    assert server.routing_is_current(hostvars, down, hostvars, ["minio3"]) is current
-
-
-def test_python_files_of_the_healing_service_are_installed_in_their_package_directories():
-    (found,) = server.healer_files(["_node/healer.py"], "/lib/module_utils")
-    assert found["path"] == "/lib/module_utils/_node/healer.py"
-    assert "def main(" in found["content"]
 
 
 @pytest.mark.parametrize(

@@ -87,7 +87,7 @@ class Hosts:
                     "minio_server_drives": [{"path": "/mnt/minio/drive1"}],
                     "minio_release_cache_dir": f"{self.home}/cache",
                     "ansible_facts": {"architecture": "x86_64"},
-                    "__minio_artifacts": {"server": {"amd64": artifact}, "client": {}},
+                    "__minio_release_found": {"artifacts": {"server": {"amd64": artifact}}},
                     "ansible_python_interpreter": sys.executable,
                     "ansible_ssh_transfer_method": "piped",
                     "ansible_remote_tmp": f"{self.home}/tmp",

@@ -159,20 +159,6 @@ def test_configuring_an_older_ca_than_the_hosts_already_use_is_rejected() -> Non
     )
 
 
-def test_installed_ca_certificates_are_taken_from_each_hosts_most_recent_facts():
-    early, late = ({"facts": {"certificates": {"ca": ca(generation)}}} for generation in (1, 2))
-    hostvars = {
-        "minio1": {"__minio_preflight_host": early, "__minio_host_state": late},
-        "minio2": {"__minio_preflight_host": early},
-        "minio3": {"__minio_preflight_host": {"unreachable": True}},
-        "minio4": {},
-    }
-    assert private_ca.host_certificates(hostvars, hostvars) == {
-        "minio1": {"ca": ca(2)},
-        "minio2": {"ca": ca(1)},
-    }
-
-
 def test_ca_of_a_previous_master_secret_is_replaced_by_a_whole_run_only() -> None:
     new = private_ca.derived("the next master secret", CLUSTER, 2).certificate
     hosts = {"old": host((1, 2), 2), "new": {"ca": new, "certificate": ""}}

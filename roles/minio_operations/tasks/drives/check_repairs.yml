@@ -1,8 +1,8 @@
 ---
 - name: drives | check_repairs | List the objects that cannot be repaired
   oracle1.minio.redundancy_info:
-    endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}"
-    ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+    endpoint: "{{ inventory_hostname | oracle1.minio.url(__minio.scheme, minio_server_api_port) }}"
+    ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
     drives: "{{ minio_server_drives | map(attribute='path') | list }}"
     access_key: "{{ __minio_administrator.access_key | default(omit) }}"
     secret_key: "{{ __minio_administrator.secret_key | default(omit) }}"
@@ -25,7 +25,7 @@
   loop_control:
     label: "{{ item.bucket }}/{{ item.object }}"
   vars:
-    __minio_topology_drive_url: "{{ minio_topology_host | oracle1.minio.url(__minio_scheme, minio_server_api_port) }}{{ minio_topology_drive }}"
+    __minio_topology_drive_url: "{{ minio_topology_host | oracle1.minio.url(__minio.scheme, minio_server_api_port) }}{{ minio_topology_drive }}"
   when:
     - not item.lost
     # A single node names its drives by path.

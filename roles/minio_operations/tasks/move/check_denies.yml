@@ -19,4 +19,4 @@
   vars:
     __minio_move_lockouts: >-
       {{ __minio_move_buckets.manifest.buckets | default([]) | selectattr('policy', 'defined')
-      | items2dict(key_name='name', value_name='policy') | oracle1.minio.lockouts(__minio_tls) }}
+      | items2dict(key_name='name', value_name='policy') | oracle1.minio.lockouts(__minio.tls) }}

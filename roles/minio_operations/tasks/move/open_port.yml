@@ -19,9 +19,9 @@
     group: root
     files:
       - path: "{{ __minio_move_config }}"
-        content: "{{ lookup('oracle1.minio.template', 'move/nginx.conf.j2') }}"
+        template: move/nginx.conf.j2
       - path: /etc/systemd/system/{{ __minio_move_unit }}
-        content: "{{ lookup('oracle1.minio.template', 'move/service.j2') }}"
+        template: move/service.j2
   register: __minio_move_files
 
 - name: move | open_port | Start the replication proxy

@@ -13,5 +13,5 @@
 
 - name: pools | state | Show how many drive failures each erasure set tolerates
   ansible.builtin.debug:
-    msg: "{{ __minio_topology | oracle1.minio.set_margins(__minio_topology_cluster.info) | map(attribute='text') | list }}"
+    msg: "{{ __minio.topology | oracle1.minio.set_margins(__minio_topology_cluster.info) | map(attribute='text') | list }}"
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once

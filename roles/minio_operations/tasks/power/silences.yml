@@ -9,7 +9,7 @@
       url_username: "{{ minio_prometheus_web_user }}"
       url_password: "{{ minio_prometheus_web_password }}"
       force_basic_auth: true
-      ca_path: "{{ __minio_ca_file if __minio_tls else omit }}"
+      ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
       # The request stays on its host, and Python 3.13 and later reject a user's CA that has no key usage.
       validate_certs: "{{ minio_tls_source != 'files' }}"
   block:
@@ -18,7 +18,7 @@
         url: "{{ __minio_power_silences_url }}"
         use_proxy: false
       delegate_to: "{{ __minio_power_monitor }}"
-      loop: "{{ __minio_monitors | reject('in', __minio_down) }}"
+      loop: "{{ __minio.monitors | reject('in', __minio.down) }}"
       loop_control:
         loop_var: __minio_power_monitor
         label: "{{ __minio_power_monitor }}"

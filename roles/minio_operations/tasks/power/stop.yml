@@ -25,7 +25,7 @@
     name: oracle1.minio.minio_lb
     tasks_from: drain
   vars:
-    minio_lb_drained: "{{ __minio_power_drained | union([] if __minio_power_whole else ansible_play_hosts[:__minio_power_index] + __minio_power_round) }}"
+    minio_lb_drained: "{{ __minio.drained | union([] if __minio_power_whole else ansible_play_hosts[:__minio_power_index] + __minio_power_round) }}"
     __minio_lb_stopped: "{{ __minio_power_whole }}"
 
 # Repeat the quorum check, because draining can take a minute and another node may have failed since.
@@ -45,8 +45,8 @@
   vars:
     __minio_server_action: held
   when:
-    - __minio_nodes | difference(ansible_play_hosts) | length == 0
-    - __minio_nodes | length > 1
+    - __minio.nodes | difference(ansible_play_hosts) | length == 0
+    - __minio.nodes | length > 1
 
 - name: power | stop | Stop MinIO and write the marker that keeps it stopped after a reboot
   oracle1.minio.host:

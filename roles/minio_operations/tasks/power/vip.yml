@@ -4,7 +4,7 @@
 - name: power | vip | Check which other load balancers can take the VIP # noqa: command-instead-of-module see above
   ansible.builtin.command: systemctl is-active {{ __minio_power_vip_unit }}
   delegate_to: "{{ __minio_power_balancer }}"
-  loop: "{{ __minio_balancers | reject('in', __minio_down + ansible_play_hosts_all) }}"
+  loop: "{{ __minio.balancers | reject('in', __minio.down + ansible_play_hosts_all) }}"
   loop_control:
     loop_var: __minio_power_balancer
     label: "{{ __minio_power_balancer }}"

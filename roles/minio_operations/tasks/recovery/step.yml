@@ -18,7 +18,7 @@
     damaged: "{{ lookup('oracle1.minio.preflight_options', answer='minio_resync_damaged') }}"
     undone: "{{ lookup('oracle1.minio.preflight_options', answer='minio_resync_undone') }}"
     confirm: "{{ minio_resync_confirm }}"
-    hosts: "{{ (__minio_hosts + __minio_hosts | map('extract', hostvars) | map(attribute='ansible_host', default='') + [minio_lb_address]) | select }}"
+    hosts: "{{ (__minio.hosts + __minio.hosts | map('extract', hostvars) | map(attribute='ansible_host', default='') + [minio_lb_address]) | select }}"
     manifest: "{{ dict(__minio_manifest_names | zip(query('ansible.builtin.vars', *__minio_manifest_names))) | oracle1.minio.manifest }}"
     manifest_file: "{{ minio_configure_manifest_file | default(omit, true) }}"
     wait_timeout: "{{ __minio_operations_timeout }}"

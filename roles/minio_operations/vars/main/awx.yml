@@ -28,7 +28,7 @@ __minio_awx_templates:
     survey:
       - variable: minio_release
         question: Which release?
-        choices: "{{ __minio_release_entries | oracle1.minio.upgrades(minio_release) }}"
+        choices: "{{ __minio.release.catalogue | oracle1.minio.upgrades(minio_release) }}"
         default: "{{ minio_release }}"
       - {variable: minio_upgrade_allow_downgrade, question: "Allow a downgrade?", choices: *switch, default: "false"}
   - name: Heal

@@ -40,9 +40,9 @@ __minio_move_fill: 0.95
 __minio_move_again: "{{ __minio_move_copied.results | selectattr('rc', 'eq', 30) | length > 0 }}"
 # The port on which the existing cluster replicates to the new one in move_live.yml. The default SELinux policy allows nginx to bind to it.
 __minio_move_port: 8008
-__minio_move_tls: "{{ __minio_tls and not minio_move_plain_text | bool }}"
+__minio_move_tls: "{{ __minio.tls and not minio_move_plain_text | bool }}"
 __minio_move_new_endpoint: >-
-  {{ hostvars[__minio_balancers[0]] | oracle1.minio.peer_address(true) | oracle1.minio.url('https' if __minio_move_tls else 'http', __minio_move_port) }}
+  {{ hostvars[__minio.balancers[0]] | oracle1.minio.peer_address(true) | oracle1.minio.url('https' if __minio_move_tls else 'http', __minio_move_port) }}
 # Seconds that the comparison waits for writes that are being replicated.
 __minio_move_patience: 120
 __minio_move_config: /etc/nginx/minio_move.conf

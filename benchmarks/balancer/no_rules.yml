@@ -1,0 +1,2 @@
+---
+- {name: none, closes: [], looks_at: $request_method, expressions: [^NONE$]}
