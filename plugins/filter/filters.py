@@ -109,7 +109,10 @@ FILTERS: dict[str, Callable[[], Filter]] = {
 
 
 def imported_when_called(function: Callable[[], Filter]) -> Filter:
-    return lambda *arguments, **options: function()(*arguments, **options)
+    def call(*arguments: Any, **options: Any) -> Any:
+        return function()(*arguments, **options)
+
+    return call
 
 
 class FilterModule:

@@ -38,7 +38,7 @@ LAYERS = {
         "_preflight": "_common _secrets _network _manifest _monitoring _topology",
         "_adoption": "_topology _preflight",
         "_model": "_common _network _tls _host _monitoring _topology _server _preflight",
-        "_controller": "_common _secrets _server _preflight",
+        "_controller": "_common _secrets _preflight",
     },
 }
 

@@ -22,7 +22,6 @@ from ansible.plugins.loader import lookup_loader, test_loader
 
 from .._common.tables import table
 from .._preflight import specs
-from .._server.releases import builds
 
 T = TypeVar("T")
 
@@ -62,8 +61,7 @@ def _load() -> None:
         lookup_loader.get(name, class_only=True)
     for name in CODE:
         import_module(name, __package__)
-    # This reads and hashes the patches, which the name of the build needs.
-    builds(table("releases.yml")["catalogue"], "")
+    table("releases.yml")
     specs.specs()
     # Exclude the loaded objects from garbage collection. Otherwise the garbage collector of each
     # forked Ansible worker would touch them all, and the kernel would copy their memory pages.

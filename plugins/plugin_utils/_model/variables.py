@@ -43,8 +43,8 @@ class Variables(Mapping[str, Any]):
             self._values[name] = value if is_final else _plain(self.templar.template(value))
         return self._values[name]
 
-    def get(self, name: str, default: Any = None) -> Any:
-        return self[name] if name in self.written else default
+    def get(self, key: str, default: Any = None) -> Any:
+        return self[key] if key in self.written else default
 
     def __contains__(self, name: object) -> bool:
         return name in self.written

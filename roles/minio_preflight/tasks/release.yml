@@ -16,6 +16,7 @@
     label: "{{ __minio_preflight_release.component }} {{ __minio_preflight_release.release }}"
   run_once: true # noqa: run-once[task] one release for all hosts
 
+# Ansible's main process renders this name, so later workers inherit the hashes of the patches.
 - name: release | Print the open advisories of {{ __minio.release.name }}
   ansible.builtin.debug:
     msg: "{{ __minio.preflight.advisories.lines + [__minio_preflight_advice] }}"
