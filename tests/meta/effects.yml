@@ -158,7 +158,7 @@ destroy playbook:
   - [minio_destroy_confirm, oracle1, failure, not Nothing was changed]
 
 destroy minio_server:
-  - [minio_server_destroy_data, true, command.argv, '"find", "/mnt/minio/drive1" ... "rm"']
+  - [minio_server_destroy_data, true, command.argv, '"find", "/mnt/minio/drive1" ... "rm"', our_server]
 
 deploy minio_lb:
   - [minio_address, 198.51.100.7, &nginx /etc/nginx/nginx.conf, "server 198.51.100.7:9001"]

@@ -91,6 +91,7 @@ newer: {vars: {minio_release: RELEASE.2025-09-07T16-13-09Z}, results: {server_in
 unknown: {results: {server_info: {running_release: RELEASE.2020-01-01T00-00-00Z}}}
 node_stopped: {hosts: {minio2: {results: {server_info: {running: false, active_state: inactive}}}}}
 installed: {results: {member_info: {member: {installed: true}}}}
+our_server: {results: {host_facts: {facts: {programs: {minio: {ours: true}}}}}}
 host_gone:
   results:
     member_info: {member: {installed: true, record: {members: {minio1: {address: 192.0.2.11}, gone: {address: 192.0.2.99, parts: [exporter]}}}}}

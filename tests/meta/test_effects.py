@@ -58,7 +58,7 @@ def argument(task: Task, variables: Data, option: str) -> Iterator[Any]:
         yield action.arguments(variables)["manifest"]
         return
     if (task.module, option) == ("template", "src"):
-        yield dry_run.model(variables).template(task.args["src"])
+        yield dry_run.model(variables).template(render(task.args["src"], variables))
         return
     defaults = [one for step in task.path for one in step.get("module_defaults", {}).values()]
     keywords = {"environment": task.path[-1].get("environment")}

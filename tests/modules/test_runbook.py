@@ -5,16 +5,17 @@
 
 from __future__ import annotations
 
+import json
 import re
 import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
 import pytest
 import requests
 
-from tests import in_process  # noqa: F401
-from tests.meta import dry_run, sample
+from tests.support import ROOT
 from tests.support.network import free_port
 from tests.support.packages import program
 from tests.support.waiting import eventually
@@ -41,24 +42,9 @@ def install(directory: Path, variables: dict[str, Any]) -> list[str]:
         "minio_prometheus_node_port": free_port(),
         "minio_prometheus_alertmanager_port": free_port(),
     }
-    run = sample.cluster("", given)
-
-    def moved(text: str) -> str:
-        return re.sub("/(etc|var/lib)/prometheus", str(directory), text)
-
-    for task in dry_run.tasks("monitoring"):
-        if (task.role, task.module) == ("minio_prometheus", "host") and "files" in task.args:
-            for call in run.calls(task, "minio1"):
-                arguments = dry_run.model(call).monitoring.prometheus_service["arguments"]
-                for file in dry_run.arguments(task, call)["files"]:
-                    if not file["path"].startswith("/etc/prometheus/"):
-                        continue
-                    path = Path(moved(file["path"]))
-                    if file.get("state") == "directory":
-                        path.mkdir()
-                    else:
-                        path.write_text(moved(file.get("content") or file["secret"]))
-    return list(map(moved, arguments))
+    # A process of its own: the dry run starts Ansible's loader, which must come before any import of the collection.
+    command = [sys.executable, "-m", "tests.meta.prometheus_files", directory, json.dumps(given)]
+    return json.loads(subprocess.check_output(command, cwd=ROOT))
 
 
 @pytest.mark.parametrize("prefix", ["", pytest.param("/prometheus", marks=pytest.mark.nightly)])

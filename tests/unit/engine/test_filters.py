@@ -5,17 +5,14 @@
 
 from __future__ import annotations
 
-from importlib import import_module
-
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.filter import filters
 
 
-@pytest.mark.parametrize("place", filters.FILTERS.values())
-def test_every_registered_filter_resolves_to_a_function(place):
-    module, _dot, function = place.rpartition(".")
-    assert callable(getattr(import_module(filters.PLUGINS + module), function))
+@pytest.mark.parametrize("name", filters.FILTERS)
+def test_every_registered_filter_resolves_to_a_function(name):
+    assert callable(filters.FILTERS[name]())
 
 
 def test_filter_plugin_passes_its_arguments_to_the_python_function_behind_it():
