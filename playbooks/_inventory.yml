@@ -11,4 +11,5 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_preflight
         tasks_from: inventory
+        rolespec_validate: false
       tags: [always]

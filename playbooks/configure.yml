@@ -11,8 +11,11 @@
   gather_facts: false
   become: false
   any_errors_fatal: true
-  roles:
-    - role: oracle1.minio.minio_configure
+  tasks:
+    - name: Apply the manifest
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_configure
+        rolespec_validate: false
       tags: [configure]
 
 - name: Show pending work for unreachable hosts

@@ -29,8 +29,11 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: oracle1.minio.minio_server
+  tasks:
+    - name: Install and start MinIO
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_server
+        rolespec_validate: false
       tags: [server]
 
 - name: Deploy the load balancers
@@ -38,8 +41,11 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: oracle1.minio.minio_lb
+  tasks:
+    - name: Install the load balancer
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_lb
+        rolespec_validate: false
       tags: [lb]
 
 # The watchdog kills MinIO servers that hang. It is installed last, because it must not run during the cluster's first start.
@@ -49,8 +55,11 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: oracle1.minio.minio_watchdog
+  tasks:
+    - name: Install the watchdog
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_watchdog
+        rolespec_validate: false
       tags: [watchdog]
 
 - name: Show pending work for unreachable hosts

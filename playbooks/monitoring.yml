@@ -44,8 +44,11 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  roles:
-    - role: oracle1.minio.minio_prometheus
+  tasks:
+    - name: Install Prometheus and the exporters
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_prometheus
+        rolespec_validate: false
       tags: [monitoring]
 
 - name: Install Grafana
@@ -53,8 +56,11 @@
   strategy: linear
   gather_facts: false
   become: true
-  roles:
-    - role: oracle1.minio.minio_grafana
+  tasks:
+    - name: Install Grafana
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_grafana
+        rolespec_validate: false
       tags: [monitoring, grafana]
 
 - name: Show pending work for unreachable hosts

@@ -10,6 +10,7 @@
       ansible.builtin.import_role:
         name: oracle1.minio.minio_preflight
         tasks_from: inventory
+        rolespec_validate: false
       tags: [preflight, always]
 
 - name: Validate the variables and the hosts

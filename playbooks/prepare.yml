@@ -13,10 +13,17 @@
   become: true
   any_errors_fatal: true
   # Do not tag the two roles with each service: `--skip-tags lb` would then skip the certificates of all services.
-  roles:
-    - role: oracle1.minio.minio_host
+  tasks:
+    - name: Open the ports
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_host
+        rolespec_validate: false
       when: __minio_prepares
       tags: [always]
-    - role: oracle1.minio.minio_tls
+
+    - name: Install the certificates
+      ansible.builtin.import_role:
+        name: oracle1.minio.minio_tls
+        rolespec_validate: false
       when: __minio_prepares
       tags: [tls, always]

@@ -105,7 +105,8 @@ class CallbackModule(Default):
         self._end_task()
         self._tell()
         super()._task_start(task, prefix)
-        if self._brief and not self._is_one_screen:
+        # A meta task has no result that could follow its banner.
+        if self._brief and not self._is_one_screen and task.action != "ansible.builtin.meta":
             self._timer = threading.Timer(SLOW_SECONDS, self._show_slow, [task])
             self._timer.daemon = True
             self._timer.start()

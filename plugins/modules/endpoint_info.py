@@ -55,6 +55,11 @@ options:
     elements: path
     default: []
     version_added: 2.0.0
+  repairs:
+    description: Also return this node's pending repairs. Needs root.
+    type: bool
+    default: false
+    version_added: 3.0.0
   timed:
     description: Time the responses of other nodes.
     type: dict
@@ -193,6 +198,11 @@ vip_fault:
   returned: with O(vip)
   type: str
   version_added: 2.0.0
+redundancy:
+  description: As in M(oracle1.minio.redundancy_info).
+  returned: with O(repairs)
+  type: dict
+  version_added: 3.0.0
 boot_faults:
   description: Why a drive would not be mounted at the next boot, by path.
   returned: with O(drives)
@@ -282,6 +292,7 @@ from ansible_collections.oracle1.minio.plugins.module_utils._facts import acme, 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import vip as free_address
 from ansible_collections.oracle1.minio.plugins.module_utils._node import (
     lb_drain,
+    redundancy,
     response_times,
     targets,
     vrrp,
@@ -365,6 +376,7 @@ def main() -> None:
             "vip": {"type": "str", "default": ""},
             "services": {"type": "list", "elements": "str"},
             "drives": {"type": "list", "elements": "path", "default": []},
+            "repairs": {"type": "bool", "default": False},
             "timed": {
                 "type": "dict",
                 "options": {
@@ -405,6 +417,8 @@ def main() -> None:
         result["services"] = service_state(module)
     if module.params["drives"]:
         result["boot_faults"] = boot_faults(module.params["drives"])
+    if module.params["repairs"]:
+        result["redundancy"] = redundancy.of_node(Node(*where[:2])).as_result()
     if module.params["timed"]:
         result["response_times"] = response_times.measure(**module.params["timed"])
     if module.params["acme"]:

@@ -29,10 +29,6 @@ options:
     description: Results of M(oracle1.minio.endpoint_info) by host name.
     type: dict
     required: true
-  repairs:
-    description: Results of M(oracle1.minio.redundancy_info) by node name.
-    type: dict
-    required: true
   prometheus_url:
     description: URL of Prometheus, or empty if there is none. It shares the cluster's CA and proxy.
     type: str
@@ -63,7 +59,6 @@ EXAMPLES = r"""
     cluster: oracle1
     nodes: [minio1, minio2, minio3]
     probes: {}
-    repairs: {}
 """
 
 RETURN = r"""
@@ -98,7 +93,6 @@ SPEC = {
     "cluster": {"type": "str", "required": True},
     "nodes": {"type": "list", "elements": "str", "required": True},
     "probes": {"type": "dict", "required": True},
-    "repairs": {"type": "dict", "required": True},
     "prometheus_url": {"type": "str", "default": ""},
     "prometheus_user": {"type": "str", "default": ""},
     "prometheus_password": {"type": "str", "default": "", "no_log": True},
@@ -136,7 +130,7 @@ def main() -> None:
         timeout=PROMETHEUS_SECONDS,
     )
     measured = Measured(prometheus, params["cluster"], 1, now) if prometheus.url else None
-    given = (params[name] for name in ("cluster", "nodes", "probes", "repairs"))
+    given = (params[name] for name in ("cluster", "nodes", "probes"))
     cluster = status.Cluster(*given, info=info, errors=errors, now=now)
     lines = status.screen(cluster, measured)
     module.exit_json(changed=False, lines=lines, failure=status.failure(cluster), info=info)

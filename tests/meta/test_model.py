@@ -149,3 +149,41 @@ def test_each_attribute_that_a_role_names_exists():
                 owner, first = type(getattr(cluster, first)), rest.partition(".")[0]
             missing += [] if hasattr(owner, first) else [f"{path}: {name}"]
     repository.agree(missing)
+
+
+@pytest.mark.parametrize(
+    ("more", "checked"),
+    [
+        ({}, False),
+        ({"__minio_names": {"skipped": True}}, False),
+        ({"__minio_names": {"changed": False}}, True),
+        ({"__minio_names": {"changed": False}, "minio_app_endpoint": "own"}, True),
+        ({"__minio_names": {"changed": False}, "minio_lb_prot": 1}, False),
+    ],
+)
+def test_names_are_checked_again_only_for_an_unknown_one(more, checked):
+    given = variables("minio_lb", **more)
+    given["hostvars"]["localhost"] = {}
+    assert dry_run.model(given).start.names_are_checked is checked
+
+
+@pytest.mark.parametrize(
+    ("unresolved", "checked"), [(None, False), ({}, True), ({"minio_lb_port": ""}, False)]
+)
+def test_role_validates_its_variables_unless_preflight_has_seen_all_values(unresolved, checked):
+    collected = {"__minio_preflight_secrets": {"options": {"unresolved": unresolved}}}
+    start = model(
+        "minio_lb", __minio_role="minio_lb", **({} if unresolved is None else collected)
+    ).start
+    assert start.values_are_checked is checked
+    assert "minio_lb_drained" in start.argument_spec
+
+
+def test_role_that_a_playbook_does_not_validate_makes_its_own_checks():
+    for path, play in repository.plays():
+        for task in play.get("tasks") or []:
+            call = task.get("ansible.builtin.import_role", {})
+            if call.get("rolespec_validate") is False and "tasks_from" not in call:
+                role = call["name"].rpartition(".")[2]
+                first = repository.load(f"roles/{role}/tasks/main.yml")[0]
+                assert first["vars"] == {"__minio_role": role}, path

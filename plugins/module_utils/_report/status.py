@@ -40,18 +40,17 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True)
 class Cluster:
-    """`probes` and `repairs` are the results of endpoint_info and redundancy_info, by host."""
+    """`probes` are the results of endpoint_info, by host."""
 
     name: str
     nodes: Sequence[str]
     probes: Mapping[str, Facts]
-    repairs: Mapping[str, Facts]
     info: Facts
     errors: Mapping[str, str]
     now: float
 
     def tracked(self) -> dict[str, Facts]:
-        found = {host: seen.get("redundancy", {}) for host, seen in self.repairs.items()}
+        found = {host: seen.get("redundancy", {}) for host, seen in self.probes.items()}
         return {host: one for host, one in found.items() if one.get("source", "none") != "none"}
 
 

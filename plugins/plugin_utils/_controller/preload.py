@@ -37,7 +37,7 @@ LOOKUPS = (
 CODE = (
     *(
         f".._model.{name}"
-        for name in "balancer healer monitoring preflight report server system".split()
+        for name in "balancer healer monitoring preflight report server start system".split()
     ),
     ".._tls.private_ca",
     ".._tls.issuing",

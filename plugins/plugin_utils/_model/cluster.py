@@ -128,16 +128,16 @@ class Cluster:
         """The tags of this run, without those that change neither a host nor the cluster."""
         return set(self.var["ansible_run_tags"]) - set(self.var["__minio_reading_tags"])
 
-    def is_alone(self, needs_addresses: bool = False) -> bool:
-        """Whether no earlier play has locked this play's hosts, or resolved their names.
+    @property
+    def possible_accounts(self) -> list[str]:
+        """The collection's users that may exist. The role minio_configure may have read all."""
+        return self.on(self.servers[0]).applied.get("kept_users", ["prometheus", "oracle1-backup"])
 
-        The first host answers for all, so that they run the same tasks.
-        """
-        first = self.on(self.playing[0])
-        is_locked = set(self.playing) <= set(first.run.get("hosts", ()))
-        is_locked = is_locked and first.run["needs"] not in ("", "api")
-        lacks_addresses = needs_addresses and not (first.preflight or first.state)
-        return (not is_locked or lacks_addresses) and self.var["__minio_prepares"]
+    @property
+    def has_backup_record(self) -> bool:
+        """Whether a node has a timer or a record of an earlier backup.yml."""
+        states = (self.on(host).backup for host in self.playing)
+        return any(state.get("timer") or state.get("host") for state in states)
 
     @property
     def is_whole(self) -> bool:

@@ -11,15 +11,21 @@ from .cluster import Cluster
 lazy from .balancer import Balancer
 lazy from .healer import Healer
 lazy from .monitoring import Monitoring
+lazy from .operations import Operations
 lazy from .preflight import Preflight
 lazy from .release import Release
 lazy from .report import Report
 lazy from .restart import Restart
 lazy from .server import Server
+lazy from .start import Start
 lazy from .system import System
 
 
 class Model(Cluster):
+    @cached_property
+    def start(self) -> Start:
+        return Start(self)
+
     @cached_property
     def release(self) -> Release:
         return Release(self)
@@ -55,3 +61,7 @@ class Model(Cluster):
     @cached_property
     def report(self) -> Report:
         return Report(self)
+
+    @cached_property
+    def operations(self) -> Operations:
+        return Operations(self, self.release)

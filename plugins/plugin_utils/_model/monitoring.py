@@ -42,6 +42,12 @@ class Monitoring:
         )
 
     @property
+    def only_exports(self) -> bool:
+        """Whether this host needs only the packaged exporter, and a monitor checks the rest."""
+        cluster = self.cluster
+        return self.is_packaged and bool(cluster.monitors) and not cluster.is_monitor
+
+    @property
     def bin(self) -> str:
         return "/usr/bin" if self.is_packaged else "/usr/local/lib/oracle1-minio/bin"
 

@@ -48,6 +48,11 @@ class Observed:
         """Ansible's facts."""
         return self._result("ansible_facts")
 
+    @property
+    def has_checked_names(self) -> bool:
+        found = self._result("__minio_names")
+        return bool(found) and not (found.get("skipped") or found.get("failed"))
+
     # The role minio_preflight.
 
     @property
@@ -75,6 +80,10 @@ class Observed:
     @property
     def running_pools(self) -> Data:
         return self._result("__minio_preflight_running", "member")
+
+    @property
+    def locks(self) -> list[Data]:
+        return list(self._result("__minio_locked", "results"))
 
     @property
     def run(self) -> Data:
@@ -169,3 +178,40 @@ class Observed:
     @property
     def redundancy(self) -> Data:
         return self._result("__minio_report_redundancy")
+
+    # The roles minio_configure and minio_backup.
+
+    @property
+    def applied(self) -> Data:
+        return self._result("__minio_configure_applied")
+
+    @property
+    def backup(self) -> Data:
+        return self._result("__minio_backup_seen", "member", "backup")
+
+    # The role minio_operations.
+
+    @property
+    def healed_settings(self) -> Data:
+        return self._result("__minio_heal_settings")
+
+    @property
+    def hidden_objects(self) -> list[str]:
+        """None are known if a drive of the node is missing."""
+        return list(self._result("__minio_heal_content", "content", "nested", "names"))
+
+    @property
+    def release_before_move(self) -> str:
+        return self._result("__minio_topology_server", "running_release") or ""
+
+    @property
+    def pool_content(self) -> Data:
+        return self._result("__minio_topology_content")
+
+    @property
+    def drives_to_replace(self) -> Data:
+        return self._result("__minio_topology_seen", "facts")
+
+    @property
+    def foreign_servers(self) -> list[Data]:
+        return list(self._result("__minio_adopt_found", "servers"))

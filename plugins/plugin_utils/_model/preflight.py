@@ -122,6 +122,11 @@ class Preflight:
         return not is_dry and bool(self.cluster.changing_tags)
 
     @property
+    def has_waited(self) -> bool:
+        """Whether another run held the lock, and so may have changed the hosts."""
+        return any(lock.get("waited") for lock in self.cluster.own.locks)
+
+    @property
     def members(self) -> Data:
         cluster, var = self.cluster, self.cluster.var
         return members.survey(

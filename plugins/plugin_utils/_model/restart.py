@@ -75,10 +75,8 @@ class Restart:
 
     @property
     def must_resume(self) -> bool:
-        """Whether this host tells the load balancers to drain only what the inventory drains."""
+        """Whether the load balancers must be told to drain only what the inventory drains."""
         cluster = self.cluster
-        if cluster.host != self.nodes[0]:
-            return False
         up = (host for host in cluster.balancers if host not in cluster.down)
         states = [cluster.on(host).preflight.get("load_balancer") for host in up]
         return bool(self.plan["rounds"]) or not node.routing_is_current(states, cluster.drained)

@@ -108,6 +108,11 @@ class Server:
         plan = self.drive_plan
         return bool(plan["problems"]) or any(drive["due"] for drive in plan["drives"])
 
+    @property
+    def is_provided(self) -> bool:
+        """Whether the node has its drives and the release, and nothing forbids its settings."""
+        return self.is_staged and not self.must_mount and not self.would_encrypt_by_default
+
     @cached_property
     def _empty_drives(self) -> dict[str, list[str]]:
         cluster = self.cluster

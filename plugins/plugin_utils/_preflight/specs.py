@@ -27,11 +27,17 @@ Data = Mapping[str, Any]
 
 
 @functools.cache
+def entry_points(role: str) -> dict[str, Data]:
+    text = (ROLES / role / "meta" / "argument_specs.yml").read_text(encoding="utf-8")
+    return yaml_load(text).get("argument_specs") or {}
+
+
+@functools.cache
 def specs() -> dict[str, dict[str, Data]]:
     """Load the argument specs of all roles, as {role: {variable: spec}}."""
     found: dict[str, dict[str, Data]] = {}
     for path in sorted(ROLES.glob("*/meta/argument_specs.yml")):
-        points = yaml_load(path.read_text(encoding="utf-8")).get("argument_specs") or {}
+        points = entry_points(path.parents[1].name)
         found[path.parents[1].name] = {
             name: option
             for point in reversed(points.values())

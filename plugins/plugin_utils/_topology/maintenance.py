@@ -13,7 +13,6 @@ from typing import Any
 from ansible_collections.oracle1.minio.plugins.module_utils._operations.losses import advice
 
 Result = Mapping[str, Any]
-HostVars = Mapping[str, Mapping[str, Any]]
 
 UNPATCHED = (
     "This MinIO release lacks the integrity patches. Its healing cannot find or repair three "
@@ -45,13 +44,12 @@ def same_mount(tables: Iterable[Result], path: str) -> bool:
     return len(devices) == 1
 
 
-def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:
+def unpatched_nodes(results: Mapping[str, Result]) -> list[str]:
     """The reachable nodes if all of them run MinIO without our patches, else an empty list.
 
-    A node is patched if redundancy_info returns `source: server`, which means that MinIO itself
-    tracks its pending repairs.
+    A node is patched if its result of redundancy_info has `source: server`, which means that MinIO
+    itself tracks its pending repairs.
     """
-    results = {host: hostvars[host].get("__minio_report_redundancy", {}) for host in hosts}
     sources = {
         host: result["redundancy"]["source"]
         for host, result in results.items()
@@ -61,52 +59,35 @@ def unpatched_nodes(hosts: Sequence[str], hostvars: HostVars) -> list[str]:
 
 
 def heal_report(
-    results: Sequence[Result], buckets: Sequence[str], unpatched: Sequence[str], hostvars: HostVars
+    results: Sequence[Result],
+    buckets: Sequence[str],
+    settings: Result | None = None,
+    hidden: Iterable[str] = (),
 ) -> dict[str, Any]:
     """Build the final report of heal.yml from its task results.
 
-    Returns `buckets`, `bucket_settings`, `problems`, `advice` and `not_checked`.
     `results`: of the module heal, one for each of `buckets`, or one for the whole cluster.
-    `unpatched`: the nodes that ran heal_unpatched.yml. The first one repaired the bucket settings.
+    Only unpatched nodes have `settings`, the result of heal_bucket_settings, and `hidden`, the keys
+    that they cannot heal because they are below another key: the object x hides x/y.
     """
     heals = [result["heal"] for result in results]
-    settings = hostvars[unpatched[0]].get("__minio_heal_settings", {}) if unpatched else {}
     problems = [problem for heal in heals for problem in heal["problems"]]
+    names = {name.lower(): name for name in reversed(list(hidden))}
+    not_checked = {"reason": UNPATCHED, "hidden_objects": sorted(names.values(), key=str.lower)}
     return {
         "buckets": heals if buckets else heals[0]["buckets"],
-        "bucket_settings": settings.get("repaired", []),
-        "problems": [*problems, *settings.get("problems", [])],
+        "bucket_settings": (settings or {}).get("repaired", []),
+        "problems": [*problems, *(settings or {}).get("problems", [])],
         "advice": advice(problems),
-        "not_checked": (
-            {"reason": UNPATCHED, "hidden_objects": _hidden_objects(unpatched, hostvars)}
-            if unpatched
-            else {}
-        ),
+        "not_checked": {} if settings is None else not_checked,
     }
 
 
-def _hidden_objects(nodes: Sequence[str], hostvars: HostVars) -> list[str]:
-    """List the object keys that unpatched MinIO cannot heal because they are below another key.
-
-    For example, the object x hides the object x/y. Sorted and deduplicated ignoring case.
-    """
-    names: dict[str, str] = {}
-    for node in nodes:
-        # The result of the drive scan has no key `content` if a drive of the node is missing.
-        content = hostvars[node].get("__minio_heal_content", {}).get("content", {})
-        for name in content.get("nested", {}).get("names", []):
-            names.setdefault(name.lower(), name)
-    return sorted(names.values(), key=str.lower)
-
-
-def fixed_faults(entries: Sequence[Result], hosts: Sequence[str], hostvars: HostVars) -> list[str]:
-    """IDs of the data integrity bugs that are fixed on every node. An unknown build fixes none."""
+def fixed_faults(entries: Sequence[Result], running: Iterable[str]) -> list[str]:
+    """IDs of the data integrity bugs that all these releases fix. An unknown build fixes none."""
     fixed = {
         entry["release"]: entry.get("fixed_faults", [])
         for entry in entries
         if entry["component"] == "server"
     }
-    running = [
-        hostvars[host].get("__minio_topology_server", {}).get("running_release") for host in hosts
-    ]
     return sorted(set.intersection(*(set(fixed.get(release, [])) for release in running)))

@@ -24,10 +24,13 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   when:
     - __minio_backup_is_off or not __minio_backup_is_recorded
-    - __minio_possible_accounts | intersect([__minio_backup_account, __minio_backup_former]) | length > 0
+    - __minio.possible_accounts | intersect([__minio_backup_account, __minio_backup_former]) | length > 0
     # A controller without a way to the API skips that tag.
     - "'configure' not in ansible_skip_tags"
 
+- name: resume | End if the cluster has never had backups
+  ansible.builtin.meta: end_role
+  when: not (__minio_backup_is_recorded or __minio_backup_has_account or __minio_backup_to_site)
+
 - name: resume | Keep the backups scheduled, or turn them off
   ansible.builtin.include_tasks: "{{ 'turn_off' if __minio_backup_is_off else 'keep' }}.yml"
-  when: __minio_backup_is_recorded or __minio_backup_has_account or __minio_backup_to_site

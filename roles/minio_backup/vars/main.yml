@@ -14,8 +14,7 @@ __minio_backup_copies: >-
   | combine({'site': __minio_backup_site_account | combine({'ca': minio_backup_site.ca | default('')})} if __minio_backup_to_site else {}) }}
 __minio_backup_is_off: "{{ not minio_backup_schedule }}"
 # The two traces of an earlier backup.yml: a timer or a record on any node, and the account with this cluster's secret key.
-__minio_backup_states: "{{ ansible_play_hosts | map('extract', hostvars, ['__minio_backup_seen', 'member', 'backup']) }}"
-__minio_backup_is_recorded: "{{ (__minio_backup_states | selectattr('timer') + __minio_backup_states | selectattr('host')) | length > 0 }}"
+__minio_backup_is_recorded: "{{ __minio.has_backup_record }}"
 __minio_backup_has_account: "{{ 'unchanged' in __minio_backup_lookup.results | default([]) | map(attribute='action') }}"
 
 __minio_backup_packages: {Debian: [openssl], RedHat: [openssl]}

@@ -528,6 +528,15 @@ argument_specs:
         type: str
         no_log: true
 
+  start:
+    short_description: Internal. Make the checks that a role needs, unless this run has made them
+    description: For the roles of this collection.
+    options:
+      __minio_role:
+        description: The name of the role.
+        type: str
+        required: true
+
   retire_account:
     short_description: Internal. Remove an account that earlier releases created, if it is this cluster's
     description: For the roles and playbooks of this collection.

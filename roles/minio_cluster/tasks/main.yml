@@ -6,6 +6,12 @@
   when: __minio_skips_play | default(false)
   tags: [always]
 
+- name: Go on if this run has checked the names
+  ansible.builtin.meta: end_role
+  # An old controller cannot load the model, and must get to the next task.
+  when: __minio_names | default(hostvars.localhost.__minio_names) is defined and __minio.start.names_are_checked
+  tags: [always]
+
 - name: Check the version of Ansible and the names of the variables
   oracle1.minio.variable_names:
   run_once: true

@@ -32,9 +32,6 @@ __minio_undeployed: [{path: /run/oracle1-minio-deployed, state: absent}]
 
 # The monitoring and backup accounts and their policies, also those of linked sites. Roles manage them, so they are never pruned.
 __minio_own_accounts: [prometheus, oracle1-prometheus, oracle1-prometheus-*, oracle1-backup, oracle1-backup-*]
-# The users among them that may exist. If the role minio_configure has just read all users, no other role needs to look for a missing one.
-__minio_possible_accounts: >-
-  {{ hostvars[__minio.servers[0]].__minio_configure_applied.kept_users | default(['prometheus', 'oracle1-backup']) }}
 
 # Connection options for all modules that call the S3 or admin API.
 __minio_api:

@@ -1,4 +1,14 @@
 ---
+- name: Make the checks that this run has not made
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_cluster
+    tasks_from: start
+    public: false
+    rolespec_validate: false
+  vars:
+    __minio_role: minio_grafana
+  tags: [always]
+
 - name: Check the settings
   ansible.builtin.import_tasks: check.yml
 

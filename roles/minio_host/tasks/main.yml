@@ -1,9 +1,12 @@
 ---
-- name: Run preflight if the role runs on its own
-  ansible.builtin.include_role:
-    name: oracle1.minio.minio_preflight
-    tasks_from: alone
-  when: __minio.is_alone()
+- name: Make the checks that this run has not made
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_cluster
+    tasks_from: start
+    public: false
+    rolespec_validate: false
+  vars:
+    __minio_role: minio_host
   tags: [always]
 
 - name: Gather facts

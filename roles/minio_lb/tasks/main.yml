@@ -1,17 +1,17 @@
 ---
-- name: Run preflight if the role runs on its own
-  ansible.builtin.include_role:
-    name: oracle1.minio.minio_preflight
-    tasks_from: alone
-  when: __minio.is_alone(needs_addresses=true)
+- name: Make the checks that this run has not made
+  ansible.builtin.import_role:
+    name: oracle1.minio.minio_cluster
+    tasks_from: start
+    public: false
+    rolespec_validate: false
+  vars:
+    __minio_role: minio_lb
   tags: [always]
 
-- name: Check the settings
-  ansible.builtin.import_tasks: check.yml
-
-- name: Configure SELinux for nginx
-  ansible.builtin.include_tasks: selinux.yml
-  when: __minio.lb.has_selinux
+- name: Refuse unusable settings, or configure SELinux for nginx
+  ansible.builtin.include_tasks: "{{ 'check' if __minio.lb.is_unusable else 'selinux' }}.yml"
+  when: __minio.lb.is_unusable or __minio.lb.has_selinux
 
 # The role minio_server does this, too, but not for nodes outside --limit, with --tags lb, or while a node is down.
 - name: Name the load balancers to the nodes as trusted proxies

@@ -15,23 +15,9 @@
         - __minio.preflight.changes
         - not __minio_preflight_members.foreign
 
-    - name: members | Query the hosts again after waiting for another run's lock
-      ansible.builtin.include_tasks: survey.yml
-      when: __minio_locked.results | default([]) | selectattr('waited', 'defined') | selectattr('waited') | length > 0
-
-    - name: members | Fail if a required host is unreachable or cannot be removed safely
-      ansible.builtin.fail:
-        msg: "{{ (['Nothing was changed.'] + __minio_preflight_members.problems) | join('\n- ') }}"
-      run_once: true # noqa: run-once[task] one cluster for all hosts
-      when: __minio_preflight_members.problems | length > 0
-
-    - name: members | Continue without the hosts that are down
-      # This ping fails on purpose: Ansible then excludes the unreachable host from later plays, and exits with status 4.
-      ansible.builtin.ping:
-      any_errors_fatal: false
-      when:
-        - inventory_hostname in __minio_preflight_members.down
-        - __minio.preflight.needs != 'api'
+    - name: members | Deal with a wait for the lock, and with hosts that are down or have left
+      ansible.builtin.include_tasks: trouble.yml
+      when: __minio.preflight.has_waited or __minio_preflight_members.problems | length > 0 or __minio_preflight_members.down | length > 0
 
     - name: members | Remove the digest of other variables
       oracle1.minio.host:

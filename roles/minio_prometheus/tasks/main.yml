@@ -1,33 +1,17 @@
 ---
-- name: Run preflight if the role runs on its own
-  ansible.builtin.include_role:
-    name: oracle1.minio.minio_preflight
-    tasks_from: alone
-  when: __minio.is_alone(needs_addresses=true)
-  tags: [always]
-
-- name: Check the settings
-  ansible.builtin.import_tasks: check.yml
-
-- name: Install the upstream archives if the distribution has no packages
-  ansible.builtin.include_tasks: archives.yml
-  when: not __minio.monitoring.is_packaged
-
-- name: Prepare the credentials for Prometheus and Alertmanager
-  ansible.builtin.include_tasks: "{{ 'monitor' if __minio.is_monitor else 'export' }}.yml"
-  when: __minio.is_monitor or not __minio.monitors
-
-- name: Remove the account of earlier releases
-  ansible.builtin.include_role:
+- name: Make the checks that this run has not made
+  ansible.builtin.import_role:
     name: oracle1.minio.minio_cluster
-    tasks_from: retire_account
+    tasks_from: start
+    public: false
     rolespec_validate: false
   vars:
-    __minio_retired: {user: prometheus}
-  when:
-    - "'prometheus' in __minio_possible_accounts"
-    # A monitor that this run leaves out still has the token of that account.
-    - __minio.monitors is subset(ansible_play_hosts)
+    __minio_role: minio_prometheus
+  tags: [always]
+
+- name: Check the settings, and provide the programs and credentials
+  ansible.builtin.include_tasks: prepare.yml
+  when: not __minio.monitoring.only_exports
 
 - name: Configure and start the monitoring services
   ansible.builtin.import_tasks: service.yml

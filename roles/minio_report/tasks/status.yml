@@ -1,10 +1,11 @@
 ---
 # Of a host that only monitors, it matters only whether it is up: the first that is gets the queries.
-- name: status | Check this host's certificate and services
+- name: status | Check this host's certificate, services and pending repairs
   oracle1.minio.endpoint_info:
     url: "{{ __minio.report.probe_url }}"
     ca_path: "{{ __minio.ca_file if __minio.tls else omit }}"
     services: "{{ __minio.report.units }}"
+    repairs: "{{ __minio.is_server }}"
     acme: "{{ __minio.report.acme or omit }}"
   register: __minio_report_probe
   become: true
@@ -12,17 +13,12 @@
   ignore_unreachable: true
   any_errors_fatal: false
 
-- name: status | Check the nodes for pending repairs
-  ansible.builtin.import_tasks: redundancy.yml
-  when: __minio_report_probe is not unreachable
-
 - name: status | Read the state of the cluster
   oracle1.minio.status:
     retries: 1
     cluster: "{{ minio_cluster_name }}"
     nodes: "{{ __minio.nodes }}"
     probes: "{{ __minio.report.status_probes }}"
-    repairs: "{{ __minio.report.repairs }}"
     prometheus_url: "{{ __minio.report.prometheus_url }}"
     prometheus_user: "{{ minio_prometheus_web_user }}"
     prometheus_password: "{{ minio_prometheus_web_password }}"

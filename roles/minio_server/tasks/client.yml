@@ -1,11 +1,7 @@
 ---
-- name: client | Detect the installed mc release
-  ansible.builtin.include_tasks: facts.yml
-  when: __minio_server_seen.facts is not defined
-
 - name: client | Copy mc to nodes that lack the release
-  ansible.builtin.include_tasks: client_copy.yml
-  when: __minio.server.lacks_client
+  ansible.builtin.include_tasks: client_missing.yml
+  when: __minio_server_seen.facts is not defined or __minio.server.lacks_client
 
 - name: client | Activate the mc release and configure its alias
   oracle1.minio.host:

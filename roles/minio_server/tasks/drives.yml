@@ -1,7 +1,11 @@
 ---
 # Adds replacement drives to an installed node.
-- name: drives | Mount the drives
-  ansible.builtin.import_tasks: mount.yml
+- name: drives | Check the drives
+  ansible.builtin.import_tasks: facts.yml
+
+- name: drives | Format and mount the drives that need it
+  ansible.builtin.include_tasks: mount_drives.yml
+  when: __minio.server.must_mount
 
 - name: drives | Mark the new drives and create their bucket directories
   oracle1.minio.host:

@@ -16,9 +16,7 @@
         files: "{{ __minio_healer_removed }}"
     units: "{{ __minio.healer.units }}"
   register: __minio_healer_kept
+  notify: minio_server healer
 
-- name: healer | Restart minio-healer if its files changed
-  ansible.builtin.systemd_service:
-    name: minio-healer.service
-    state: restarted
-  when: __minio_healer_kept.stale | length > 0
+- name: healer | Restart minio-healer now if necessary
+  ansible.builtin.meta: flush_handlers

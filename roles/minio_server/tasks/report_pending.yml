@@ -1,11 +1,6 @@
 ---
-# While a node is down, this file runs instead of prepare.yml and only reports which of MinIO's files would change. They are not written, because a server that
+# While a node is down, this file only reports which of MinIO's files would change. They are not written, because a server that
 # then restarted would have other settings than its peers and could not rejoin.
-- name: report_pending | Read mounts, devices, CA certificates and installed releases
-  ansible.builtin.import_tasks: facts.yml
-  vars:
-    __minio_server_known: "{{ __minio_server_read }}"
-
 - name: report_pending | Compare the server's files with the inventory
   oracle1.minio.host:
     owner: root

@@ -22,14 +22,11 @@
     - __minio.restart.plan.deferred | length > 0
 
 - name: service | Start or restart nodes
-  ansible.builtin.include_tasks: round.yml
-  loop: "{{ __minio.restart.plan.rounds }}"
-  loop_control:
-    loop_var: __minio_server_round
-    label: "{{ __minio_server_round.nodes | join(', ') }}"
+  ansible.builtin.include_tasks: rounds.yml
+  when: __minio.restart.plan.rounds | length > 0 or (__minio_server_library is not defined and not __minio.is_frozen)
 
 - name: service | Wait until every node is healthy and sees all drives
-  ansible.builtin.import_tasks: node.yml
+  ansible.builtin.import_tasks: act.yml
   vars:
     __minio_server_action: serving
   when: not __minio.is_frozen
@@ -40,4 +37,5 @@
     tasks_from: drain
   vars:
     minio_lb_drained: "{{ __minio.drained }}"
+  run_once: true # noqa: run-once[task] one node tells all load balancers
   when: __minio.restart.must_resume

@@ -22,3 +22,4 @@ __minio_tls_services: >-
   {{ ([inventory_hostname ~ ':' ~ minio_server_api_port] if __minio.is_server else [])
   + (['127.0.0.1:' ~ minio_lb_port] if __minio.is_balancer else [])
   + ([__minio.monitoring.local_url() | urlsplit('netloc')] if __minio.is_monitor else []) }}
+__minio_tls_is_done: "{{ minio_tls_source == 'none' or (minio_tls_source == 'private_ca' and __minio_tls_status.up_to_date) }}"

@@ -207,7 +207,7 @@ def heal(hosts: Hosts):
     task(hosts, "heal", scan_mode="deep", wait=False)
     yield "wait"
     result = task(hosts, "heal", scan_mode="deep", stall_timeout=PATIENCE)
-    report = maintenance.heal_report([result], [], [], {})
+    report = maintenance.heal_report([result], [])
     require(report["problems"] and [*report["problems"], report.get("advice", "")])
     yield "verify"
     verify(hosts)

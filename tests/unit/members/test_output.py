@@ -16,6 +16,7 @@ PLAY = """
   gather_facts: false
   tasks:
     - {ansible.builtin.meta: noop}
+    - {name: Slow, ansible.builtin.meta: end_host, when: "lookup('pipe', 'sleep 2.2') == 'never'"}
     - {ansible.builtin.set_fact: {quiet: true}}
 - hosts: localhost
   gather_facts: false
@@ -39,6 +40,7 @@ def test_playbook_output_ends_with_a_summary_of_changes_and_pending_work(tmp_pat
         text=True,
         check=False,
     ).stdout
+    assert "TASK [Slow]" not in said
     assert "skipping" not in said and "the reason" in said
     assert [said.count(f"TASK [{name}]") for name in ("Message", "Change", "Failure")] == [1, 1, 1]
     assert all("TASK [" in play for play in said.split("PLAY [")[1:])

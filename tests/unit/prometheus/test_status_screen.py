@@ -34,7 +34,7 @@ def healthy(count=3):
     units = {"faults": {}, "backup_host": "minio1", "backup_timer": "not installed"}
     probe = {"ok": True, "status": 200, "certificate": {"days_left": 88}}
     probes = {
-        node: copy.deepcopy({**probe, "services": {**units, "backup": {"created": 0}}})
+        node: copy.deepcopy({**probe, **REPAIRS, "services": {**units, "backup": {"created": 0}}})
         for node in nodes
     }
     probes["minio1"]["services"].update(
@@ -44,7 +44,6 @@ def healthy(count=3):
     return {
         "server": {"servers": servers, "backend": backend},
         "probes": probes,
-        "repairs": {node: copy.deepcopy(REPAIRS) for node in nodes},
         "errors": {},
         "metrics": {"deriv": [141.5], "up{": [1]},
         "alerts": [],
@@ -75,7 +74,7 @@ def screen(given):
         return [{"metric": {}, "value": [0, str(value)]} for value in values]
 
     info = {**given, **cluster_info.shape(given["server"])}
-    parts = (list(given["probes"]), given["probes"], given["repairs"], info, given["errors"])
+    parts = (list(given["probes"]), given["probes"], info, given["errors"])
     cluster = status.Cluster("oracle1", *parts, NOW)
     lines = status.screen(cluster, page.Measured(Mock(query=query), "oracle1", 1, NOW))
     return [" ".join(line.split()) for line in lines], status.failure(cluster)
@@ -113,7 +112,6 @@ def test_healthy_cluster():
 DEAD = {
     "server.servers.0": {"endpoint": "minio1:9000", "state": "offline"},
     "probes.minio1": {"unreachable": True},
-    "repairs.minio1": {"skipped": True},
 }
 SITE = {"name": "far", "self": False, "online": False}
 PUBLIC = {"faults": {}, "overdue": True, "days_left": 20}
@@ -137,7 +135,7 @@ PUBLIC = {"faults": {}, "overdue": True, "days_left": 20}
         ({"metrics.deriv": [3650]}, "OK", "ok forecast not growing"),
         ({"metrics.deriv": [9]}, "CRITICAL", "full in 9 days"),
         (
-            {"repairs.minio2.redundancy.pending": 3},
+            {"probes.minio2.redundancy.pending": 3},
             "WARNING",
             "3 pending on minio2, the oldest for 90 s",
         ),
@@ -187,8 +185,8 @@ def test_row_and_health(changes, health, row):
 @pytest.mark.parametrize(
     ("changes", "step"),
     [
-        ({"repairs.minio2.redundancy.pending": 3}, "run verify.yml"),
-        ({"repairs.minio2.redundancy.failed": 1}, "run heal.yml"),
+        ({"probes.minio2.redundancy.pending": 3}, "run verify.yml"),
+        ({"probes.minio2.redundancy.failed": 1}, "run heal.yml"),
         ({"errors.cluster": "wrong key"}, "run verify.yml"),
         (DEAD, ""),
     ],

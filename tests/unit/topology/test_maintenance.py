@@ -6,10 +6,25 @@
 from __future__ import annotations
 
 import base64
+from types import SimpleNamespace
 
 import pytest
 
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.observed import Observed
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.operations import Operations
 from ansible_collections.oracle1.minio.plugins.plugin_utils._topology import maintenance
+
+UNTRACKED = {"redundancy": {"source": "none"}}
+
+
+def operations(entries=(), **results):
+    """Each keyword is a registered variable, with a result for each node."""
+    hosts = {
+        f"minio{number}": Observed(dict(zip(results, own)))
+        for number, own in enumerate(zip(*results.values()), 1)
+    }
+    cluster = SimpleNamespace(on=hosts.get, playing=list(hosts), selected=list(hosts))
+    return Operations(cluster, SimpleNamespace(entries=entries))
 
 
 def test_list_of_names_is_split_at_commas_and_whitespace():
@@ -29,36 +44,31 @@ def test_list_of_names_is_split_at_commas_and_whitespace():
 def test_reachable_nodes_count_as_unpatched_if_none_reports_pending_repair_counts(
     second, unpatched
 ):
-    hostvars = {
-        "minio1": {"__minio_report_redundancy": {"redundancy": {"source": "none"}}},
-        "minio2": {"__minio_report_redundancy": second},
-    }
-    assert maintenance.unpatched_nodes(list(hostvars), hostvars) == unpatched
+    assert operations(__minio_report_redundancy=[UNTRACKED, second]).unpatched == unpatched
 
 
 def test_heal_report_lists_the_healed_buckets_whether_all_or_some_were_requested():
     heal = {"buckets": ["a", "b"], "problems": []}
-    assert maintenance.heal_report([{"heal": heal}], [], [], {}) == {
+    assert maintenance.heal_report([{"heal": heal}], []) == {
         "buckets": ["a", "b"],
         "bucket_settings": [],
         "problems": [],
         "advice": "",
         "not_checked": {},
     }
-    assert maintenance.heal_report([{"heal": heal}], ["a"], [], {})["buckets"] == [heal]
+    assert maintenance.heal_report([{"heal": heal}], ["a"])["buckets"] == [heal]
 
 
 def test_heal_report_for_unpatched_minio_also_lists_repaired_bucket_settings():
-    hostvars = {
-        "minio1": {
-            "__minio_heal_settings": {"repaired": ["a"], "problems": ["settings differ"]},
-            "__minio_heal_content": {"content": {"nested": {"names": ["b/x/y", "a/x/y"]}}},
-        },
-        "minio2": {"__minio_heal_content": {"content": {"nested": {"names": ["a/x/y"]}}}},
-        "minio3": {"__minio_heal_content": {"msg": "no format.json"}},
-    }
-    results = [{"heal": {"buckets": [], "problems": ["object lost"]}}]
-    report = maintenance.heal_report(results, [], list(hostvars), hostvars)
+    nested = [["b/x/y", "a/x/y"], ["a/x/y"]]
+    report = operations(
+        __minio_report_redundancy=[UNTRACKED] * 3,
+        __minio_heal_settings=[{"repaired": ["a"], "problems": ["settings differ"]}, {}, {}],
+        __minio_heal_content=[
+            *({"content": {"nested": {"names": names}}} for names in nested),
+            {"msg": "no format.json"},
+        ],
+    ).heal_report([{"heal": {"buckets": [], "problems": ["object lost"]}}], [])
     assert report["bucket_settings"] == ["a"]
     assert report["problems"] == ["object lost", "settings differ"]
     assert report["not_checked"]["hidden_objects"] == ["a/x/y", "b/x/y"]
@@ -79,11 +89,8 @@ def test_data_loss_bug_counts_as_fixed_only_if_every_node_runs_a_fixed_release(s
         {"component": "server", "release": "new", "fixed_faults": ["DATA-1", "DATA-7"]},
         {"component": "client", "release": "new", "fixed_faults": ["DATA-2"]},
     ]
-    hostvars = {
-        "minio1": {"__minio_topology_server": {"running_release": "new"}},
-        "minio2": {"__minio_topology_server": second},
-    }
-    assert maintenance.fixed_faults(entries, list(hostvars), hostvars) == fixed
+    running = [{"running_release": "new"}, second]
+    assert operations(entries, __minio_topology_server=running).fixed_faults == fixed
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 - name: adopt | derive | Build the inventory's data
   ansible.builtin.set_fact:
     __minio_adopted: >-
-      {{ __minio_adopt_servers | oracle1.minio.adoption(__minio_adopt_hosts, hostvars, __minio_adopt_cluster.manifest | default(none),
+      {{ __minio.operations.foreign_servers | oracle1.minio.adoption(__minio_adopt_hosts, hostvars, __minio_adopt_cluster.manifest | default(none),
       __minio_adopt_state.info.optional_apis | default(none)) }}
   run_once: true # noqa: run-once[task] a cluster-wide task, needed only once
   # The result contains the root credentials.

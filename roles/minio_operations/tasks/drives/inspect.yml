@@ -29,4 +29,4 @@
   vars:
     __minio_topology_foreign: >-
       {{ __minio_topology_inspected.facts.drives | first | oracle1.minio.drive_content(__minio_topology_name,
-      __minio.topology, __minio_topology_facts) }}
+      __minio.topology, __minio.operations.drive_facts) }}

@@ -152,7 +152,7 @@ __minio_awx_credentials: "{{ minio_awx_secrets | map('regex_replace', '^', __min
 __minio_awx_notifications: "{{ [__minio_awx_name] if minio_awx_notification else [] }}"
 
 # The inventory files that list the MinIO nodes.
-__minio_awx_files: "{{ groups['minio_server'] | map('extract', hostvars, 'inventory_file') | unique }}"
+__minio_awx_files: "{{ __minio.operations.inventory_files }}"
 # Path of this run's inventory. With several -i options, it is the file that lists the nodes, or the
 # folder if several files list them.
 __minio_awx_source: >-
@@ -168,7 +168,7 @@ __minio_awx_given:
   ssh_key_file: "{{ minio_awx_ssh_key_file }}"
   vault_credential: "{{ minio_awx_vault_credential }}"
   plugins: "{{ lookup('ansible.builtin.config', 'INVENTORY_ENABLED') }}"
-  hosts: "{{ dict(groups['minio_server'] | zip(groups['minio_server'] | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}"
+  hosts: "{{ __minio.operations.ssh_hosts }}"
 
 # Missing AWX objects that other objects depend on, such as the project. If there are any, check
 # mode lists them instead of running the awx.awx modules.

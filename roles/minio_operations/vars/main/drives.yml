@@ -8,12 +8,9 @@ __minio_topology_node_drives: "{{ __minio_topology_paths | map('regex_replace', 
 # How many more drive failures each erasure set tolerates while minio_topology_host is offline.
 __minio_topology_margins: "{{ __minio.topology | oracle1.minio.set_margins(__minio_topology_cluster.info, __minio_topology_node_drives) }}"
 
-# The drive facts of every node in the play, by host name.
-__minio_topology_facts: >-
-  {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__minio_topology_seen', 'facts']))) }}
 # The plan for replacing minio_topology_drive, with any problems that prevent the replacement.
 __minio_topology_replacement: >-
-  {{ __minio_topology_facts[minio_topology_host].drives | selectattr('path', 'equalto', minio_topology_drive) | first
+  {{ __minio.operations.drive_facts[minio_topology_host].drives | selectattr('path', 'equalto', minio_topology_drive) | first
   | oracle1.minio.drive_replacement(minio_topology_host, __minio.topology, __minio_topology_cluster.info, minio_topology_healthy | bool) }}
 # Temporary mount point, where an existing file system is inspected read-only before it is used as a drive.
 __minio_topology_inspect_dir: /run/oracle1-minio-look

@@ -7,8 +7,8 @@ __minio_operations_stall_timeout: 86400
 # minio_heal_buckets as a list. An AWX survey passes it as one string, with commas, spaces or line breaks between the names.
 __minio_heal_buckets: "{{ lookup('oracle1.minio.preflight_options', answer='minio_heal_buckets') | oracle1.minio.split_names }}"
 
-__minio_heal_unpatched: "{{ ansible_play_hosts | oracle1.minio.unpatched_nodes(hostvars) }}"
-__minio_heal_found: "{{ __minio_heal_healed.results | oracle1.minio.heal_report(__minio_heal_buckets, __minio_heal_unpatched, hostvars) }}"
+__minio_heal_unpatched: "{{ __minio.operations.unpatched }}"
+__minio_heal_found: "{{ __minio.operations.heal_report(__minio_heal_healed.results, __minio_heal_buckets) }}"
 
 # The manifest variables, as {name: value}. The old root user of a migration is left out: it is no user on the old cluster.
 __minio_operations_names: "{{ query('ansible.builtin.varnames', '^minio_configure_manifest(?!_file$|_old_root$)') }}"

@@ -15,7 +15,7 @@ __minio_move_rsync:
   - --exclude=/.minio.sys/tmp/
   - --rsh=ssh -i {{ __minio_move_folder }}/key -p {{ hostvars[minio_move_from.host].ansible_port | default(22) }} -o BatchMode=yes
     -o UserKnownHostsFile={{ __minio_move_folder }}/known_hosts -o HostKeyAlias=old
-  - "{{ __minio_move_machine.stdout_lines[0] }}@{{ hostvars[minio_move_from.host] | oracle1.minio.peer_address(true) }}:{{ __minio_move_drive.value }}/"
+  - "{{ __minio_move_machine.stdout_lines[0] }}@{{ __minio.peer(minio_move_from.host, outside_vpn=true) }}:{{ __minio_move_drive.value }}/"
   - "{{ __minio_move_drive.key }}/"
 __minio_move_by_checksum: [--checksum, --include=*/, --include=xl.meta, --exclude=*]
 __minio_move_due: "{{ __minio_move_begun.stat.exists or __minio_server_seen.facts.drives | selectattr('format_json') | length == 0 }}"
@@ -42,7 +42,7 @@ __minio_move_again: "{{ __minio_move_copied.results | selectattr('rc', 'eq', 30)
 __minio_move_port: 8008
 __minio_move_tls: "{{ __minio.tls and not minio_move_plain_text | bool }}"
 __minio_move_new_endpoint: >-
-  {{ hostvars[__minio.balancers[0]] | oracle1.minio.peer_address(true) | oracle1.minio.url('https' if __minio_move_tls else 'http', __minio_move_port) }}
+  {{ __minio.peer(__minio.balancers[0], outside_vpn=true) | oracle1.minio.url('https' if __minio_move_tls else 'http', __minio_move_port) }}
 # Seconds that the comparison waits for writes that are being replicated.
 __minio_move_patience: 120
 __minio_move_config: /etc/nginx/minio_move.conf
@@ -50,7 +50,7 @@ __minio_move_unit: minio-move.service
 __minio_move_old_root: "{{ (minio_configure_manifest_old_root.users | default([{}]))[0] }}"
 # For inventories that name no endpoint of the old cluster.
 __minio_move_old_url: >-
-  {{ hostvars[minio_move_from.host] | oracle1.minio.peer_address(true)
+  {{ __minio.peer(minio_move_from.host, outside_vpn=true)
   | oracle1.minio.url('https' if __minio_move_in_use[0][0].tls else 'http', __minio_move_in_use[0][0].port) }}
 __minio_move_old_api:
   endpoint: "{{ minio_move_old_endpoint or minio_adopt_endpoint or __minio_move_old_url }}"
