@@ -11,7 +11,10 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import tags
-from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.names import problems
+from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight.names import (
+    ACCEPTED,
+    problems,
+)
 
 # Other hosts of the inventory, such as those of applications, may have any variable.
 GROUPS = (
@@ -24,8 +27,8 @@ GROUPS = (
 # The variable in which the role minio_cluster registers this task.
 RESULT = "__minio_names"
 ADVICE = (
-    "If a variable is your own, rename it, for example to my_minio_NAME. Ours are listed in "
-    "docs/reference/variables.md, and the renamed and removed ones in the changelog."
+    f"If a variable is your own, or another role's, list its name in {ACCEPTED}. Ours are "
+    "listed in docs/reference/variables.md, and the renamed and removed ones in the changelog."
 )
 TOO_OLD = (
     "Nothing was changed. This is ansible-core {} on Python {}.{}, and the collection needs at "
@@ -56,9 +59,16 @@ class ActionModule(ActionBase):
                 return {**result, "failed": True, "msg": refusal}
         # hostvars lacks the variables of the play and of the role, which hold for all hosts.
         shared = variables.keys() - set(hostvars[variables["inventory_hostname"]])
+        # A play's value holds for all hosts, and a group's value for its own.
+        own = self._templar.template(variables.get(ACCEPTED, []))
+        lists = [own, *(hostvars[host].get(ACCEPTED, []) for host in hosts)]
+        if not all(isinstance(one, list) for one in lists):
+            msg = f"Nothing was changed. {ACCEPTED} must be a list, such as [minio_server_opts]."
+            return {**result, "failed": True, "msg": msg}
+        accepted = {str(name) for one in lists for name in one}
         found = problems(
-            self._task.get_variable_manager().extra_vars.keys(),
-            {host: names | shared for host, names in hosts.items()},
+            self._task.get_variable_manager().extra_vars.keys() - accepted,
+            {host: (names | shared) - accepted for host, names in hosts.items()},
         )
         if not found:
             return result

@@ -32,6 +32,7 @@ from typing import Any, Callable
 from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as Default
 
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import printable
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output import failures, known_warnings
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.folders import REPORTS
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
@@ -172,7 +173,7 @@ class CallbackModule(Default):
             self._print_task_banner(result.task)
         self._handle_warnings_and_exception(result)
         status = "changed" if result.result.get("changed") else "ok"
-        text = "\n    ".join([f"{status}: [{self.host_label(result)}]", *lines])
+        text = "\n    ".join([f"{status}: [{self.host_label(result)}]", *map(printable, lines)])
         self._display.display(text, color=constants.COLOR_OK)
 
     def _is_worded(self, result: Any) -> bool:

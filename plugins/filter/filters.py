@@ -13,7 +13,6 @@ from collections.abc import Callable
 from typing import Any
 
 lazy from ansible_collections.oracle1.minio.plugins.module_utils._common import denies
-lazy from ansible_collections.oracle1.minio.plugins.module_utils._node import change_log
 lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._adoption import inventory
 lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._controller import awx, preload
 lazy from ansible_collections.oracle1.minio.plugins.plugin_utils._host import files, quoting
@@ -65,7 +64,6 @@ FILTERS: dict[str, Callable[[], Filter]] = {
     "bcrypt": lambda: prometheus.bcrypt_hash,
     "blocking_changes": lambda: restart_plan.blocking,
     "by_family": lambda: addresses.by_family,
-    "change_table": lambda: change_log.table,
     "client_files": lambda: credentials.folders,
     "credentials": lambda: credentials.selected,
     "drive_content": lambda: replacement.check_content,

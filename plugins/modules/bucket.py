@@ -101,9 +101,8 @@ options:
     elements: dict
     suboptions:
       id:
-        description: Unique ID of the rule.
+        description: Unique ID of the rule. The default is derived from its filter and its actions.
         type: str
-        required: true
       state:
         description:
           - V(absent) removes the rule with this O(lifecycle[].id) and ignores its other options.

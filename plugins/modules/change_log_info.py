@@ -21,6 +21,11 @@ options:
     description: V(BUCKET/KEY), V(BUCKET/PREFIX/) or V(BUCKET).
     type: str
     required: true
+  before:
+    description: Times in the log's format. With them, the module returns only RV(earlier).
+    type: list
+    elements: str
+    version_added: 3.0.0
 attributes:
   check_mode:
     support: full
@@ -41,10 +46,17 @@ EXAMPLES = r"""
 RETURN = r"""
 changes:
   description:
-    - C(entries) has the newest 100 entries that match, and C(total) the number of all.
+    - C(entries) has the newest 100 entries that match.
+    - C(groups) has the C(count) and the C(first) and C(last) time of all, for each C(account) and
+      C(event).
     - Empty if the node has no log.
-  returned: always
+  returned: without O(before)
   type: dict
+earlier:
+  description: For each time of O(before), that of the last earlier entry, or an empty string.
+  returned: with O(before)
+  type: dict
+  version_added: 3.0.0
 """
 
 from pathlib import Path
@@ -56,13 +68,16 @@ from ansible_collections.oracle1.minio.plugins.module_utils._node import change_
 SPEC = {
     "directory": {"type": "path", "required": True},
     "object": {"type": "str", "required": True},
+    "before": {"type": "list", "elements": "str"},
 }
 
 
 def main() -> None:
     module = AnsibleModule(SPEC, supports_check_mode=True)
-    folder = Path(module.params["directory"])
-    found = change_log.search(folder, module.params["object"]) if folder.is_dir() else {}
+    folder, path = Path(module.params["directory"]), module.params["object"]
+    if times := module.params["before"]:
+        module.exit_json(changed=False, earlier=change_log.latest_before(folder, path, times))
+    found = change_log.search(folder, path) if folder.is_dir() else {}
     module.exit_json(changed=False, changes=found)
 
 

@@ -28,8 +28,10 @@ OPTIONS = {
     for name, option in repository.public_options(role).items()
 }
 
-# These locate the files of version 0.1.0. tests/unit/former/test_stored_secrets.py has their effect.
-STORED = {
+# tests/unit/preflight/test_names.py has the effect of the first. The others locate the files of
+# version 0.1.0, and tests/unit/former/test_stored_secrets.py has their effect.
+ELSEWHERE = {
+    "minio_foreign_variables",
     *("minio_configure_secrets_dir", "minio_tls_ca_dir", "minio_tls_ca_passphrase"),
     *(f"minio_backup_recipient_{part}" for part in ("file", "key_file", "passphrase")),
 }
@@ -133,5 +135,5 @@ def test_start_keeps_a_node_drained_that_only_the_load_balancers_list() -> None:
 
 
 def test_every_public_variable_has_a_row() -> None:
-    missing = sorted(OPTIONS.keys() - {row.variable for row in ROWS} - STORED)
+    missing = sorted(OPTIONS.keys() - {row.variable for row in ROWS} - ELSEWHERE)
     repository.agree([f"{name}: add its effect to tests/meta/effects.yml" for name in missing])

@@ -159,6 +159,14 @@ def test_each_attribute_that_a_role_names_exists():
         ({"__minio_names": {"changed": False}}, True),
         ({"__minio_names": {"changed": False}, "minio_app_endpoint": "own"}, True),
         ({"__minio_names": {"changed": False}, "minio_lb_prot": 1}, False),
+        (
+            {
+                "__minio_names": {"changed": False},
+                "minio_lb_x": 1,
+                "minio_foreign_variables": ["minio_lb_x"],
+            },
+            True,
+        ),
     ],
 )
 def test_names_are_checked_again_only_for_an_unknown_one(more, checked):
@@ -187,3 +195,15 @@ def test_role_that_a_playbook_does_not_validate_makes_its_own_checks():
                 role = call["name"].rpartition(".")[2]
                 first = repository.load(f"roles/{role}/tasks/main.yml")[0]
                 assert first["vars"] == {"__minio_role": role}, path
+
+
+@pytest.mark.parametrize(
+    ("needs", "installed", "is_new"),
+    [("api", [False] * 3, False), ("quorum", [False] * 3, True), ("quorum", [False, True], False)],
+)
+def test_check_mode_assumes_an_empty_cluster_only_in_a_first_installation(needs, installed, is_new):
+    results = {
+        node: {"__minio_member": {"member": {"installed": one}}}
+        for node, one in zip(NODES, installed)
+    }
+    assert model("minio_configure", results, __minio_run={"needs": needs}).is_new is is_new

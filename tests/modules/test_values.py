@@ -169,3 +169,33 @@ def test_bucket_options_get_the_same_validation_in_a_task_a_variable_and_a_manif
                 {**task, "register": "told", "failed_when": told, "vars": {"wrong": manifest}}
             )
     play(tmp_path, tasks, server)
+
+
+def test_lifecycle_rule_without_an_id_keeps_its_place_when_its_days_change(converge, server):
+    name = server.new()
+
+    def ids(*days):
+        rules = [
+            {"Status": "Enabled", "Filter": {"Prefix": "tmp/"}, "Expiration": {"Days": one}}
+            for one in days
+        ]
+        given = {"name": name, "lifecycle": {"Rules": rules}, "lifecycle_authoritative": False}
+        stored = converge("bucket", given)["bucket"]["lifecycle"]
+        return {rule["expire_days"]: rule["id"] for rule in stored}
+
+    first = ids(7)
+    assert ids(30) == {30: first[7]}
+    assert len(set(ids(30, 60).values())) == 2
+
+
+@pytest.mark.parametrize(
+    ("option", "export", "cause"),
+    [
+        ("notification", {"QueueConfigurations": []}, "does not take S3's format"),
+        ("replication", {"Role": "", "Rules": []}, "does not take S3's format"),
+        ("lifecycle", {"status": "success", "config": {"Rules": []}}, "leave out --json"),
+        ("cors", {"status": "success", "cors": {}}, "leave out --json"),
+    ],
+)
+def test_export_that_an_option_does_not_take_gets_its_cause(run, option, export, cause):
+    assert cause in run("bucket", {"name": "exported", option: export})["msg"]

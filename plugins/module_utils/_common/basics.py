@@ -42,3 +42,10 @@ def size(count: float) -> str:
 def join(items: Iterable[object]) -> str:
     """Join items with commas, for use in a message."""
     return ", ".join(str(item) for item in items)
+
+
+def printable(text: str) -> str:
+    """Spell out line breaks and a terminal's control characters, which a user's name can have."""
+    if text.isprintable():
+        return text
+    return "".join(one if one.isprintable() else ascii(one)[1:-1] for one in text)

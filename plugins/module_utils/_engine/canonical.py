@@ -315,10 +315,14 @@ def _check(statement: Any, principals: bool) -> None:
         raise NotPossible(f"Effect must be Allow or Deny, not {statement.get('Effect')!r}")
     if not _texts(statement, "Action"):
         raise NotPossible("every Statement of a policy needs an Action")
+    named = statement.get("Principal")
+    if isinstance(named, Mapping) and (kinds := sorted(map(text, named.keys() - {"AWS"}))):
+        raise NotPossible(
+            f"Principal has {', '.join(kinds)}, but MinIO knows only the key AWS: remove the "
+            "statement, and give a user the permission in an IAM policy"
+        )
     if principals and not _principal(statement)["AWS"]:
         raise NotPossible("every Statement of a bucket policy needs a Principal (* for everyone)")
-    if isinstance(statement.get("Principal"), Mapping):
-        located("Principal", only_keys, statement["Principal"], ["AWS"])
     for name in ("Action", "Resource", "NotResource", "Condition"):
         if name in statement and statement[name] in (None, "", []):
             raise NotPossible(f"{name} is empty: give a value, or remove the key")

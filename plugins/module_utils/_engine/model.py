@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._api.errors import Problem
+from .._common.basics import printable
 from .resource import Resource, Wanted
 from .state import SENT, UNSEEN, Field, Observed, Plan, existing, filled, unmarked
 
@@ -57,8 +58,8 @@ class Outcome:
         return {
             "before": dict(self.plan.before),
             "after": dict(self.plan.after),
-            "before_header": self.wanted.subject,
-            "after_header": self.wanted.subject,
+            "before_header": printable(self.wanted.subject),
+            "after_header": printable(self.wanted.subject),
         }
 
     @property

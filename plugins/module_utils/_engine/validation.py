@@ -257,6 +257,16 @@ def _parsed(text: str) -> Any:
 
 def _entries(value: Any) -> list[Any]:
     value = from_json(value)
+    keys = sorted(map(str, value)) if isinstance(value, Mapping) else []
+    if "status" in keys:
+        raise NotPossible(
+            "this is mc's output with --json, which wraps the rules: leave out --json"
+        )
+    if keys and all(key[:1].isupper() for key in keys):
+        raise NotPossible(
+            f"this option does not take S3's format ({', '.join(keys)[:200]}): write a list with "
+            "the option's own keys. oracle1.minio.manifest_info exports a bucket in that form"
+        )
     if not isinstance(value, list):
         raise NotPossible("expected a list: start each entry with a dash")
     return value

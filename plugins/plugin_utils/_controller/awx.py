@@ -104,7 +104,7 @@ def problems(
         if not _survives_yaml(name, str(value))
     ]
     said += [
-        f"every job would refuse {name} of minio_awx_secrets as a misspelt {names.nearest(name)}. "
+        f"every job would refuse {name} of minio_awx_secrets as an unknown variable. "
         f"If the variable is your own, rename it, for example to vault_{name}"
         for name in secrets
         if names.is_refused(name, extra=True)

@@ -129,6 +129,15 @@ class Cluster:
         return set(self.var["ansible_run_tags"]) - set(self.var["__minio_reading_tags"])
 
     @property
+    def is_new(self) -> bool:
+        """Whether this run installs hosts, and no node that has answered has MinIO yet."""
+        if self.own.run.get("needs", "") in ("", "api"):
+            return False
+        found = [self.on(node).member for node in self.servers]
+        found += [answer.get("member") or {} for answer in self.own.outsiders.values()]
+        return not any(member.get("installed") for member in found)
+
+    @property
     def possible_accounts(self) -> list[str]:
         """The collection's users that may exist. The role minio_configure may have read all."""
         return self.on(self.servers[0]).applied.get("kept_users", ["prometheus", "oracle1-backup"])

@@ -179,6 +179,14 @@ class Observed:
     def redundancy(self) -> Data:
         return self._result("__minio_report_redundancy")
 
+    @property
+    def changes(self) -> Data:
+        return self._result("__minio_diagnose_changes")
+
+    @property
+    def earlier_changes(self) -> Data:
+        return self._result("__minio_diagnose_earlier", "earlier")
+
     # The roles minio_configure and minio_backup.
 
     @property

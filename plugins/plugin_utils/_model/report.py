@@ -8,9 +8,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
+from ansible import context
+
 from .._network.addresses import url
 from .cluster import Cluster
 from .variables import Data
+lazy from .._output.changes import Changes
+lazy from .._output.failures import command
 
 # The checks of verify.yml that only warn in a run that has not set up their part.
 CHECKS = {"monitoring": "monitoring", "VIP failover": "balancer", "public names": "public names"}
@@ -129,3 +133,18 @@ class Report:
         external = cluster.inventory[host].optional("minio_prometheus_external_url") or ""
         base = url(address, cluster.scheme, cluster.var["minio_prometheus_port"])
         return base + urlsplit(external).path.rstrip("/")
+
+    @property
+    def _changes(self) -> Changes:
+        cluster = self.cluster
+        results = {node: cluster.on(node).changes for node in cluster.servers}
+        return Changes(cluster.var["minio_diagnose_object"], results)
+
+    @property
+    def first_deletions(self) -> list[str]:
+        return list(self._changes.deletions.values())
+
+    @property
+    def change_lines(self) -> list[str]:
+        earlier = [self.cluster.on(node).earlier_changes for node in self.cluster.servers]
+        return self._changes.lines(earlier, command("retrieve", context.CLIARGS))

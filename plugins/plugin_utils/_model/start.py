@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._preflight.names import is_refused
+from .._preflight.names import ACCEPTED, is_refused
 from .._preflight.specs import entry_points
 from .cluster import Cluster
 from .variables import Data
@@ -32,7 +32,8 @@ class Start:
         """Whether the run's first check has passed, and no unknown name has appeared since."""
         cluster = self.cluster
         has_passed = cluster.own.has_checked_names or cluster.on("localhost").has_checked_names
-        return has_passed and not any(map(is_refused, cluster.var))
+        unknown = filter(is_refused, cluster.var)
+        return has_passed and all(name in (cluster.var.get(ACCEPTED) or ()) for name in unknown)
 
     @property
     def is_alone(self) -> bool:

@@ -6,9 +6,12 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
+
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import printable
 
 # The task arguments and result keys from which the drift report takes the name of a changed file or
 # service, in order of preference.
@@ -191,7 +194,9 @@ def document(findings: Findings, playbook: str, began: float, ended: float) -> d
 
 def markdown(report: Mapping[str, Any], with_errors: bool = True) -> str:
     def cell(text: str) -> str:
-        return " ".join(text.split()).replace("|", "\\|")
+        """A name must not end the cell, or become HTML, a link or an image."""
+        line = printable(" ".join(text.split()))
+        return re.sub(r"(\\*)([|<]|(?<=\])\()", r"\1\1\\\2", line)
 
     lines = [
         f"# Drift: {report['status']}"

@@ -15,6 +15,8 @@ from typing import Any
 
 from ansible import constants, context
 
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import printable
+
 # A line of a task's message that begins with this names the next step. "run NAME.yml" in it becomes
 # the whole command.
 NEXT = "Next: "
@@ -111,7 +113,9 @@ class Failures:
         failure = Failure(
             host="" if is_anywhere else target(result),
             task="" if is_worded else task.get_name().rpartition(" : ")[2],
-            lines=tuple(message(result.result, result.exception)),
+            lines=tuple(
+                printable(line.expandtabs()) for line in message(result.result, result.exception)
+            ),
         )
         self.failed.setdefault(result.host.get_name(), []).append(failure)
         return failure
@@ -151,19 +155,20 @@ class Failures:
         return lines and [*lines, with_command(step, context.CLIARGS)]
 
 
+def command(playbook: str, options: Mapping[str, Any]) -> str:
+    """Spell out a playbook's command, as the user has called this one."""
+    folder = Path(options["args"][0]).parent
+    paths = (folder / "playbooks" / f"{playbook}.yml", folder / f"{playbook}.yml")
+    found = [path for path in paths if (path.parent / "_begin.yml").exists()]
+    words = ["ansible-playbook", _near(found[0]) if found else f"oracle1.minio.{playbook}"]
+    if list(options["inventory"]) != list(constants.DEFAULT_HOST_LIST):
+        words += [word for source in options["inventory"] for word in ("-i", _near(source))]
+    return shlex.join(words)
+
+
 def with_command(step: str, options: Mapping[str, Any]) -> str:
-    """Spell out the playbook that a step names, as the user has called this one."""
-
-    def command(named: re.Match[str]) -> str:
-        folder = Path(options["args"][0]).parent
-        paths = (folder / "playbooks" / named[0], folder / named[0])
-        found = [path for path in paths if (path.parent / "_begin.yml").exists()]
-        words = ["ansible-playbook", _near(found[0]) if found else f"oracle1.minio.{named[1]}"]
-        if list(options["inventory"]) != list(constants.DEFAULT_HOST_LIST):
-            words += [word for source in options["inventory"] for word in ("-i", _near(source))]
-        return shlex.join(words)
-
-    step, count = re.subn(r"(?<=run )(\w+)\.yml", command, step)
+    """Spell out the playbook that a step names."""
+    step, count = re.subn(r"(?<=run )(\w+)\.yml", lambda named: command(named[1], options), step)
     # Their values may be secret.
     others = [flag for name, flag in OTHER_OPTIONS.items() if options.get(name)]
     return step + f"  # with {', '.join(others)} as in this run" * bool(count and others)

@@ -10,6 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import printable
+
 # Prefix of task messages about work that is left for a later run, such as updating a host that is
 # down. The summary at the end of the run repeats these messages.
 PENDING = "Pending: "
@@ -82,7 +84,7 @@ class Summary:
         lines += [f"{restarted} {unit}: {_some(hosts)}" for unit, hosts in self.restarts.items()]
         rotated = "Would rotate" if self.check_mode else "Rotated"
         lines += [f"{rotated} the secret key of {text}" for text in self.rotations]
-        return (lines or [f"{changed} nothing."]) + self.pending
+        return list(map(printable, (lines or [f"{changed} nothing."]) + self.pending))
 
 
 def _removed_entries(

@@ -27,6 +27,14 @@ FOREIGN = {"app", "apps", "db", "vpc"}
 PASSED_ON = "minio_move_step"
 # Ansible's name for the part of `-e` that is no NAME=VALUE pair.
 LEFT_OVER = "_raw_params"
+# The variable that lists the names of other roles.
+ACCEPTED = "minio_foreign_variables"
+# Advice never names a variable that destroys data, gives access, or turns a check off.
+DANGEROUS = re.compile(
+    r".*_(accept|allow|confirm|delete|destroy|exceptions|forget|hide|overwrite|plain|prune|reboot"
+    r"|reset|retire|skip|switch|trusted|unlink|update)(_|$)"
+    r"|minio_(lock|firewall|enforce_bucket_deny|server_optional_apis|tls_extra_authorities)$"
+)
 
 
 def problems(extra: Collection[str], hosts: Mapping[str, Iterable[str]]) -> list[str]:
@@ -36,7 +44,7 @@ def problems(extra: Collection[str], hosts: Mapping[str, Iterable[str]]) -> list
     `hosts`: the names that each host sees.
     """
     found = [
-        f"{name} (given with -e, or by AWX) is unknown; did you mean {nearest(name)}?"
+        f"{name} (given with -e, or by AWX) is unknown{advice(name)}"
         for name in sorted(extra)
         if is_refused(name, extra=True)
     ]
@@ -52,7 +60,7 @@ def problems(extra: Collection[str], hosts: Mapping[str, Iterable[str]]) -> list
                 places.setdefault(name, []).append(host)
     for name, there in sorted(places.items()):
         where = "" if len(there) == len(hosts) else f" (set for {join(sorted(there))})"
-        found.append(f"{name}{where} is unknown; did you mean {nearest(name)}?")
+        found.append(f"{name}{where} is unknown{advice(name)}")
     return found
 
 
@@ -72,14 +80,24 @@ def is_refused(name: str, extra: bool = False) -> bool:
     return is_under_prefix or any(_is_near(name, ours) for ours in _ours())
 
 
-def nearest(name: str) -> str:
+def advice(name: str) -> str:
+    """Return "; did you mean NAME?", or nothing unless the nearest name is near and harmless."""
+
     def closeness(ours: str) -> tuple[bool, bool, bool, float]:
         # The last words say what a value is: a secret_key does not belong into a secrets_dir.
         same_end = _words(name)[-2:] == _words(ours)[-2:]
         return _has_one_slip(name, ours), same_end, _is_near(name, ours), _likeness(name, ours)
 
-    variable, _dot, key = max(sorted(known()), key=closeness).partition(".")
-    return f"the key {key} of {variable}" if key else variable
+    nearest = max(sorted(known()), key=closeness)
+    has_one_slip, same_end, _near, likeness = closeness(nearest)
+    # A long common prefix makes names alike that mean something else: _server_opts, _server_hosts.
+    meant = _words(nearest)[-1]
+    has_last_word = any(word[:3] == meant[:3] or _is_slip(word, meant) for word in _words(name)[1:])
+    is_near = has_one_slip or same_end or (has_last_word and likeness >= 0.68)
+    if DANGEROUS.match(nearest) or not is_near:
+        return ""
+    variable, _dot, key = nearest.partition(".")
+    return f"; did you mean {f'the key {key} of ' if key else ''}{variable}?"
 
 
 @functools.cache

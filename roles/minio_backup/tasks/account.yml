@@ -1,7 +1,7 @@
 ---
 - name: account | Create the account for backups
   oracle1.minio.apply:
-    assume_empty_if_unreachable: true
+    assume_empty_if_unreachable: "{{ __minio.is_new }}"
     manifest: "{{ __minio_backup_manifest }}"
   module_defaults:
     group/oracle1.minio.minio: "{{ __minio_api }}"

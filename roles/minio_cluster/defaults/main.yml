@@ -192,6 +192,9 @@ minio_lock_timeout: 60
 # uninstall services from them.
 minio_forget_hosts: []
 
+# Names of your own variables, or those of another MinIO role, that would be refused as misspelt.
+minio_foreign_variables: []
+
 # destroy.yml runs only if this is the cluster's name. Give it with -e.
 minio_destroy_confirm: ""
 

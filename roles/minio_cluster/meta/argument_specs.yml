@@ -503,6 +503,12 @@ argument_specs:
         elements: str
         default: []
         version_added: 1.2.0
+      minio_foreign_variables:
+        description: Names of your own variables, or those of another MinIO role, that would be refused as misspelt.
+        type: list
+        elements: str
+        default: []
+        version_added: 3.0.0
       minio_prometheus_port:
         description: Port of Prometheus.
         type: int

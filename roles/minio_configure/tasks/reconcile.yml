@@ -2,8 +2,8 @@
 - name: reconcile | Reconcile the manifest
   oracle1.minio.apply:
     derive_secrets: true
-    # In check mode on hosts without MinIO, report all objects as new instead of failing. A real run ignores this option.
-    assume_empty_if_unreachable: true
+    # In check mode before the first installation, report all objects as new instead of failing. A real run ignores this option.
+    assume_empty_if_unreachable: "{{ __minio.is_new }}"
     prune: "{{ minio_configure_prune }}"
     prune_keep: "{{ __minio_own_accounts }}"
     review:

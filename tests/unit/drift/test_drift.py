@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.oracle1.minio.plugins.plugin_utils._output import drift
+from ansible_collections.oracle1.minio.plugins.plugin_utils._output.summary import Summary
 
 ROOT = Path(__file__).resolve().parents[3]
 
@@ -187,3 +188,15 @@ def test_drift_report_is_written_whichever_callbacks_awx_enables(tmp_path, playb
     assert done.stdout.count(str(tmp_path / "drift.json")) == 1, done.stdout + done.stderr
     assert "Require --check" not in (tmp_path / "drift.json").read_text()
     assert "callback" not in done.stderr
+
+
+def test_name_of_a_key_stays_text_in_the_report_and_the_summary():
+    name = "k\x1b[2K\x9b\u202e<img>![a](b)\\|"
+    key = {"kind": "service_account", "name": name}
+    result = {"unlisted": [{**key, "access": "all", "drift": False}]}
+    text = drift.markdown(drift.document(found(({}, result), cluster="c"), "drift.yml", 0, 0))
+    assert r"| service_account k\x1b[2K\x9b\u202e\<img>![a]\(b)\\\| | all |" in text
+    summary = Summary()
+    removed = [{**key, "action": "removed", "changed": True}]
+    summary.add("h", "t", "m", {"changed": True, "counts": {}, "results": removed})
+    assert summary.lines()[0].isprintable() and r"k\x1b[2K" in summary.lines()[0]

@@ -59,7 +59,7 @@ POLICIES = [
     ({"Statement": [statement(Action=[])]}, False, "needs an Action"),
     ({"Statement": [statement()]}, True, "needs a Principal"),
     ({"Statement": [statement(Principal={"AWS": []})]}, True, "needs a Principal"),
-    ({"Statement": [statement(Principal={"Federated": "x"})]}, True, "needs a Principal"),
+    ({"Statement": [statement(Principal={"Federated": "x"})]}, True, "only the key AWS: remove"),
     ({"Statement": [statement()], "Version": datetime.date(2012, 10, 17)}, False, None),
     ({"Statement": [statement()], "Version": "31.01.2024"}, False, "Version must be 2012-10-17"),
     (
@@ -202,7 +202,6 @@ RULES = [
     ({}, "has no action"),
     ({"expire_delete_marker": False}, "has no action"),
     ({"prefix": "x", "tags": {}}, "has no action"),
-    ({"id": "", "expire_days": 1}, "id is required"),
     ({"id": "x" * 256, "expire_days": 1}, "a rule id must have at most 255 bytes"),
     ({"id": "é" * 128, "expire_days": 1}, "a rule id must have at most 255 bytes"),
     ({"id": "é" * 127, "expire_days": 1}, None),

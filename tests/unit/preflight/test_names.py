@@ -38,7 +38,6 @@ TYPO = "minio_rewind_kye (given with -e, or by AWX) is unknown; did you mean min
         ("minio-rewind-key", "minio_rewind_key"),
         ("minio_rewindkey", "minio_rewind_key"),
         ("minio_admin_nets", "minio_admin_networks"),
-        ("minio_admin_cidrs", "minio_admin_networks"),
         ("minio_networks_admin", "minio_admin_networks"),
         ("minio_lb_admin_networks", "minio_admin_networks"),
         ("minio_server_cluster_name", "minio_cluster_name"),
@@ -53,6 +52,17 @@ TYPO = "minio_rewind_kye (given with -e, or by AWX) is unknown; did you mean min
 )
 def test_misspelt_variable_is_refused_with_the_nearest_name(name, meant):
     assert names.problems([], {"minio1": [name]}) == [f"{name} is unknown; did you mean {meant}?"]
+
+
+@pytest.mark.parametrize(
+    "name",
+    """
+    minio_server_make_datadirs minio_server_datadirs minio_server_opts minio_server_envfile minio_server_env_extra minio_admin_cidrs
+    minio_server_destroy_dat minio_destroy_confrim minio_configure_prun minio_server_alow_outage
+    """.split(),
+)
+def test_advice_names_no_distant_and_no_dangerous_variable(name):
+    assert names.problems([], {"minio1": [name]}) == [f"{name} is unknown"]
 
 
 @pytest.mark.parametrize("seed", range(3))
@@ -251,3 +261,10 @@ def test_old_ansible_or_python_is_refused_with_the_remedy(minor, python, monkeyp
     result = action.run(task_vars={"ansible_version": version})
     assert result["failed"] and "python3.15 -m venv" in result["msg"]
     assert f"ansible-core 2.{minor}.1 on Python 3.{python[1]}," in result["msg"]
+
+
+def test_listed_variables_of_another_role_pass_and_others_do_not(refusal):
+    other = {"minio_server_opts": "", "minio_lb_prot": 1}
+    said = refusal("playbooks/status.yml", lb1={**other, names.ACCEPTED: ["minio_server_opts"]})
+    assert "minio_lb_prot" in said and "minio_server_opts" not in said
+    assert "must be a list" in refusal("playbooks/status.yml", lb1={names.ACCEPTED: "a, b"})

@@ -10,7 +10,10 @@ internal/bucket/lifecycle.
 
 from __future__ import annotations
 
+import hashlib
+import json
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timezone
 from typing import Any
@@ -25,7 +28,7 @@ from . import rules as shared
 from .rules import inner, tag
 
 SPEC: dict[str, dict[str, Any]] = {
-    "id": {"type": "str", "required": True},
+    "id": {"type": "str"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "enabled": {"type": "bool", "default": True},
     "prefix": {"type": "str", **FILLED},
@@ -56,6 +59,7 @@ _ACTIONS = (
     "transition_tier",
     "noncurrent_transition_tier",
 )
+_FILTER = ("prefix", "tags", "size_greater_than", "size_less_than")
 _POSITIVE = (
     "size_greater_than",
     "size_less_than",
@@ -94,8 +98,6 @@ def _canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _problem(rule: Mapping[str, Any]) -> str | None:
-    if not rule["id"]:
-        return "a lifecycle rule's id is required: otherwise the server generates a random id"
     problem = shared.problem(rule) or overflow(rule)
     if problem:
         return problem
@@ -171,10 +173,10 @@ def translated(written: Any) -> Any:
     if not isinstance(listed, list):
         return listed
     rules = [
-        located(f"rule {rule.get('ID')}", _translated, rule)
+        located(f"rule {rule.get('ID', number)}", _translated, rule)
         if isinstance(rule, Mapping) and rule.keys() & {"Status", "Filter", "Expiration"}
         else rule
-        for rule in listed
+        for number, rule in enumerate(listed, start=1)
     ]
     options = {option for rule in rules if isinstance(rule, Mapping) for option in rule}
     moves = options & {"transition_tier", "noncurrent_transition_tier"}
@@ -184,7 +186,26 @@ def translated(written: Any) -> Any:
             "the key. To exclude small objects, add ObjectSizeGreaterThan: 131072 to each "
             "transition's Filter"
         )
-    return rules
+    return _with_ids(rules)
+
+
+def _with_ids(rules: list[Any]) -> list[Any]:
+    """Name each rule that has no id, because the server would give it a random one.
+
+    The id has the filter and the kinds of action, so that it stays when the days change.
+    """
+    seen: Counter[str] = Counter()
+    named = []
+    for rule in rules:
+        if isinstance(rule, Mapping) and rule.get("id", "") == "":
+            scope = [rule.get(name) or None for name in _FILTER]
+            actions = [name for name in _ACTIONS if rule.get(name)]
+            key = json.dumps([scope, actions], default=str)
+            seen[key] += 1
+            digest = hashlib.sha256(f"{key}{seen[key]}".encode()).hexdigest()
+            rule = {**rule, "id": "" if rule.get("state") == "absent" else f"rule-{digest[:12]}"}
+        named.append(rule)
+    return named
 
 
 def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:

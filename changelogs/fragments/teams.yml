@@ -1,0 +1,16 @@
+---
+minor_changes:
+  - diagnose.yml - ``minio_diagnose_object`` also counts all changes by account and event, and prints the command that brings deleted objects back.
+  - bucket, apply - a lifecycle rule needs no ID.
+  - >-
+    ``minio_foreign_variables`` lists variables of other roles that would be refused as misspelt.
+breaking_changes:
+  - >-
+    Check mode fails if it cannot reach an installed cluster, where it planned to create everything. To preview a change of the address or of TLS,
+    add ``--skip-tags configure,monitoring,backup``.
+security_fixes:
+  - The name of an access key could put a terminal's control characters into the drift report and the summary, and so hide its own row.
+bugfixes:
+  - The error for an unknown variable suggested distant names, among them ``minio_server_destroy_data``.
+  - The error for a bucket policy with a service as its principal advised making the grant public.
+  - The error for an export that an option does not take names its format.
