@@ -1,4 +1,4 @@
-"""Generate docs/reference from the plugins' documentation, roles/*/README.md from the argument specs, the dashboards and the runbook.
+"""Generate docs/reference from the plugins' documentation, roles/*/README.md from the argument specs, the dashboards, the runbook and the schema.
 
 `make reference` writes the files that have changed. `make lint` passes --check, which only lists them, and fails.
 """
@@ -18,6 +18,7 @@ from typing import Any
 
 import dashboards
 import runbook
+import schema
 import yaml
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -386,6 +387,9 @@ def pages() -> dict[Path, str]:
             short = markdown(plugin["doc"]["short_description"])
             index += wrap(f"- [`{fqcn}`]({there}): {short}", "")
         index += [""]
+        if kind == "module":
+            documented = {name: found[f"{COLLECTION}.{name}"]["doc"] for name in names}
+            result[schema.FILE] = schema.text(documented, lambda text: " ".join(paragraphs(text)))
     plays = [
         (path.stem, play)
         for path in sorted((ROOT / "playbooks").glob("[!_]*.yml"))
@@ -430,6 +434,7 @@ def main() -> int:
             "roles/*/README.md",
             f"{dashboards.FOLDER}/*.json",
             str(runbook.PAGE),
+            str(schema.FILE),
         )
         for path in ROOT.glob(pattern)
         if path.parent != ROOT / REFERENCE or NOTICE in path.read_text()

@@ -15,7 +15,8 @@ unit:
   - tests/unit/*
   - tests/{__init__,in_process,inputs,results,run,suites}.py
   - tests/owners.yml
-  - plugins/plugin_utils/{_common,_output,_preflight}/*
+  - plugins/plugin_utils/{_common,_output,_preflight,_validation}/*
+  - playbooks/validate.py
   - plugins/{callback/*,filter/filters.py}
   - "patches/{tools/*,[0-9]*}"
 

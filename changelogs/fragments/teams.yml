@@ -1,5 +1,9 @@
 ---
 minor_changes:
+  - >-
+    ``playbooks/validate.py`` validates an inventory and its manifest without hosts, cluster or vault password.
+    ``meta/manifest.schema.json`` is a JSON Schema of the manifest for editors.
+  - An unknown section of a manifest no longer hides the errors in the others.
   - diagnose.yml - ``minio_diagnose_object`` also counts all changes by account and event, and prints the command that brings deleted objects back.
   - bucket, apply - a lifecycle rule needs no ID.
   - >-

@@ -37,7 +37,8 @@ LAYERS = {
         "_server": "_common _topology",
         "_preflight": "_common _secrets _network _manifest _monitoring _topology",
         "_adoption": "_topology _preflight",
-        "_model": "_common _network _tls _host _monitoring _topology _server _preflight",
+        "_model": "_common _network _tls _host _monitoring _topology _server _preflight _output",
+        "_validation": "_manifest _preflight _model",
         "_controller": "_common _secrets _preflight",
     },
 }

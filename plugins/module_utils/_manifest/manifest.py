@@ -21,6 +21,7 @@ from .._engine.model import Wanted
 from .._engine.plan import want
 from .._engine.resource import Resource
 from .._engine.validation import MAX_NAME, understood
+from .._resources import vocabulary
 from .._resources.bucket.resource import BUCKET
 from .._resources.config.resource import CONFIG
 from .._resources.group import GROUP
@@ -82,7 +83,7 @@ def _spec(key: str) -> dict[str, Any]:
     return {**MANIFEST[key].spec(), **short}
 
 
-def _subject(key: str, entry: Mapping[str, Any]) -> str:
+def subject(key: str, entry: Mapping[str, Any]) -> str:
     name = str(entry.get(MANIFEST[key].key) or "without a name")
     return f"{MANIFEST[key].kind} {name[:MAX_NAME]}"
 
@@ -118,14 +119,16 @@ def _desired_and_problems(
     if sum(wanted.resource is BUCKET for wanted in desired) == listed:
         versioned = {wanted.name for wanted in desired if grants.keeps_versions(wanted)}
         problems += [
-            f"{_subject(key, entry)}: {problem}"
+            f"{subject(key, entry)}: {problem}"
             for key in grants.KEYS
             for entry in expanded.get(key, [])
             for problem in grants.unprotected(entry, versioned)
         ]
-    for subject, number in Counter(wanted.subject for wanted in desired).items():
+    for listed_subject, number in Counter(wanted.subject for wanted in desired).items():
         if number > 1:
-            problems.append(f"{subject}: listed {number} times in the manifest: merge the entries")
+            problems.append(
+                f"{listed_subject}: listed {number} times in the manifest: merge the entries"
+            )
     problems += _contradictions(desired) + contradictions(desired) + _shared_targets(desired)
     problems += _granted_and_removed(expanded, desired)
     desired, conflicts = attachments.joined(desired)
@@ -147,12 +150,12 @@ def _expanded(manifest: Mapping[str, Any]) -> tuple[dict[str, list[Mapping[str, 
             try:
                 ordinary, policy = grants.expand(key, resource.kind, entry)
             except NotPossible as problem:
-                problems.append(f"{_subject(key, entry)}: {problem.reason}")
+                problems.append(f"{subject(key, entry)}: {problem.reason}")
                 continue
             expanded[key].append(ordinary)
             if policy and policy["name"] in written:
                 problems.append(
-                    f"{_subject(key, entry)}: {grants.OPTION} generates the policy "
+                    f"{subject(key, entry)}: {grants.OPTION} generates the policy "
                     f"{policy['name']}, which the manifest also defines: remove it from policies"
                 )
             elif policy:
@@ -332,7 +335,7 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
         result[key] = []
         for entry in unescaped(entries, _spec(key)):
             if key in grants.KEYS and not isinstance(entry.get(grants.OPTION, {}), Mapping):
-                problems.append(f"{_subject(key, entry)}: {grants.SHAPE}")
+                problems.append(f"{subject(key, entry)}: {grants.SHAPE}")
                 continue
             found, wrong = understood(MANIFEST[key], entry)
             result[key] += [] if wrong else [found]
@@ -340,14 +343,30 @@ def read(manifest: Any) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
     return result, problems
 
 
-def problems_of(parts: Mapping[str, Any]) -> list[str]:
-    """Merge and validate the manifests. Return all errors that can be found without a server."""
-    manifest, problems = _merged(parts)
-    if problems:
+def problems_of(parts: Mapping[str, Any], with_vocabulary: bool = False) -> list[str]:
+    """Merge and validate the manifests. Return all errors that can be found without a server.
+
+    with_vocabulary: the server is known to be MinIO, so other actions in a policy are errors.
+    """
+    problems = [f"{name}: {found}" for name, part in parts.items() for found in _misshapen(part)]
+    if any(problem.endswith(TOO_MANY) for problem in problems):
         return problems
-    readable, problems = read(manifest)
+    manifest, conflicts = _merged({name: _shaped(part) for name, part in parts.items()})
+    readable, unreadable = read(manifest)
     sound, invalid = validated(readable)
-    return problems + invalid + _desired_and_problems(sound, len(manifest.get("buckets", ())))[1]
+    desired, impossible = _desired_and_problems(sound, len(manifest.get("buckets", ())))
+    unknown = [
+        f"{wanted.subject}: {found}"
+        for wanted in (desired if with_vocabulary else ())
+        if (found := vocabulary.problem(wanted))
+    ]
+    return problems + conflicts + unreadable + invalid + impossible + unknown
+
+
+def _shaped(part: Any) -> dict[str, Any]:
+    """The sections of a manifest that can be read. A mistake in another must not hide theirs."""
+    sections = part.items() if isinstance(part, Mapping) else ()
+    return {key: entries for key, entries in sections if not _misshapen({key: entries})}
 
 
 def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any]]], list[str]]:
@@ -358,10 +377,10 @@ def validated(manifest: Mapping[str, Any]) -> tuple[dict[str, list[dict[str, Any
         validator = ArgumentSpecValidator(_spec(key))
         for number, entry in enumerate(manifest.get(key) or [], start=1):
             checked = validator.validate(entry)
-            subject = f"{resource.kind} {entry.get(resource.key, f'number {number}')}"
+            name = f"{resource.kind} {entry.get(resource.key, f'number {number}')}"
             if checked.error_messages:
                 found = list(mistakes(_spec(key), entry)) or checked.error_messages
-                problems += [f"{subject}: {message}" for message in found]
+                problems += [f"{name}: {message}" for message in found]
             else:
                 sound.setdefault(key, []).append(checked.validated_parameters)
     return sound, problems

@@ -99,16 +99,27 @@ _MOST = 20
 
 def check(source: Source, wanted: Wanted) -> None:
     """Raise NotPossible if the server would reject a name in the desired `policy`."""
+    if (found := problem(wanted)) and _is_minio(source):
+        raise NotPossible(found)
+
+
+def problem(wanted: Wanted) -> str:
+    """Describe the names in the desired `policy` that MinIO does not know, if there are any."""
     document = wanted.values.get("policy") if wanted.present else None
     found = sorted(set(_unknown(document or {})))
-    if not found or not _is_minio(source):
-        return
+    if not found:
+        return ""
     more = f" and {len(found) - _MOST} more" * (len(found) > _MOST)
     named = ", ".join(_described(*one) for one in found[:_MOST])
-    raise NotPossible(
+    return (
         f"MinIO does not know {named}{more}, and would reject the whole policy: correct or "
         "remove each (docs/reference/s3_responses.md)"
     )
+
+
+def holds_for(version: str) -> bool:
+    """Whether the tables describe the server whose version begins with this date."""
+    return version[: len(_LAST)] <= _LAST
 
 
 def _unknown(document: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -135,4 +146,4 @@ def _is_minio(source: Source) -> bool:
         servers = source.admin("GET", "info", attempt="identify the server").json()["servers"]
     except Rejected:
         return False
-    return all(server.get("version", "")[: len(_LAST)] <= _LAST for server in servers)
+    return all(holds_for(server.get("version", "")) for server in servers)

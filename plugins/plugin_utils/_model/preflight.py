@@ -39,6 +39,19 @@ class Preflight:
 
     # The variables
 
+    @property
+    def inputs(self) -> Data:
+        """This host's inputs for the host checks. They have no secret."""
+        var = self.cluster.var
+        return {
+            "host": self.cluster.host,
+            "cluster_name": var["minio_cluster_name"],
+            "tls_source": var["minio_tls_source"],
+            "drives": var.optional("minio_server_drives") or [],
+            "firewall_zones": var["minio_firewall_zones"],
+            "manage_hosts_file": self.cluster.names_are_written,
+        }
+
     def _checked(self, pools: Data | None = None) -> Data:
         cluster = self.cluster
         return variables.check_all(

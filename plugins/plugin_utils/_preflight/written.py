@@ -40,7 +40,7 @@ def _entries(node: yaml.Node | None) -> list[tuple[yaml.Node, yaml.Node]]:
     ]
 
 
-def _definitions(loader: Any, path: str) -> Iterator[Definition]:
+def definitions(loader: Any, path: str) -> Iterator[Definition]:
     pending: list[tuple[tuple[str, ...], yaml.Node | None]] = [((), _compose(loader, path))]
     seen = set()
     # The list grows meanwhile. `seen` keeps aliases from multiplying it.
@@ -80,7 +80,7 @@ def duplicates(loader: Any, variables: Mapping[str, Any]) -> dict[str, list[str]
     found: dict[str, list[str]] = {"problems": [], "warnings": []}
     for files in _levels(loader, variables):
         places = defaultdict(list)
-        for keys, place in (one for path in files for one in _definitions(loader, path)):
+        for keys, place in (one for path in files for one in definitions(loader, path)):
             places[keys].append(place)
         twice = {keys for keys in places if _is_overridden(keys, places[keys])}
         for keys in sorted(twice):

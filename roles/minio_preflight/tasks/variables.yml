@@ -2,13 +2,7 @@
 # These tasks run on the controller, before any host is contacted. Only growth.yml reads from the nodes, and the run then fails.
 - name: variables | Collect each host's inputs for the host checks
   ansible.builtin.set_fact:
-    __minio_preflight_inputs:
-      host: "{{ inventory_hostname }}"
-      cluster_name: "{{ minio_cluster_name }}"
-      tls_source: "{{ minio_tls_source }}"
-      drives: "{{ minio_server_drives | default([], true) }}"
-      firewall_zones: "{{ minio_firewall_zones }}"
-      manage_hosts_file: "{{ __minio.names_are_written }}"
+    __minio_preflight_inputs: "{{ __minio.preflight.inputs }}"
 
 - name: variables | Collect each host's variables
   ansible.builtin.set_fact:

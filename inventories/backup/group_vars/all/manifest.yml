@@ -1,4 +1,5 @@
 ---
+# yaml-language-server: $schema=../../../../meta/manifest.schema.json
 minio_configure_manifest:
   # The cluster creates its buckets here. List one only to give it other lifecycle rules than MINIO_KEEP_VERSIONS_DAYS, with `object_lock: true`.
   buckets:

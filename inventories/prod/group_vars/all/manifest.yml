@@ -1,4 +1,6 @@
 ---
+# yaml-language-server: $schema=../../../../meta/manifest.schema.json
+# yaml-language-server: $schema=../../../../meta/manifest.schema.json
 # Buckets, policies, users and service accounts of the cluster. playbooks/configure.yml applies them in one module call.
 # The keys of an entry are the options of oracle1.minio.apply for that kind of object. Unlisted objects and omitted options
 # are left unchanged. `ansible-playbook playbooks/configure.yml --check --diff` shows the differences.
