@@ -1,6 +1,9 @@
 ---
 minor_changes:
   - >-
+    configure.yml, apply - the summary begins with deletions, lost rights, public access and new administrators, and has a line for each grant.
+    The diff shows a generated policy only with ``-v``. ``minio_configure_plan`` writes the changes as Markdown.
+  - >-
     ``playbooks/validate.py`` validates an inventory and its manifest without hosts, cluster or vault password.
     ``meta/manifest.schema.json`` is a JSON Schema of the manifest for editors.
   - An unknown section of a manifest no longer hides the errors in the others.

@@ -63,7 +63,7 @@ class ActionModule(ActionBase):
         own = self._templar.template(variables.get(ACCEPTED, []))
         lists = [own, *(hostvars[host].get(ACCEPTED, []) for host in hosts)]
         if not all(isinstance(one, list) for one in lists):
-            msg = f"Nothing was changed. {ACCEPTED} must be a list, such as [minio_server_opts]."
+            msg = f"Nothing was changed. {ACCEPTED} must be a list of names, in brackets."
             return {**result, "failed": True, "msg": msg}
         accepted = {str(name) for one in lists for name in one}
         found = problems(

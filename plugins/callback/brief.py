@@ -229,10 +229,10 @@ class CallbackModule(Default):
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._end_task()
         self._untold = []
+        ending = self._failures.lines(stats)
         if not self._is_one_screen:
             super().v2_playbook_on_stats(stats)
-            self._display.display("\n".join(self._summary.lines()))
-        ending = self._failures.lines(stats)
+            self._display.display("\n".join(self._summary.lines(bool(stats.failures))))
         if self._reports:
             for warning in known_warnings.new(self._reports, self._warnings):
                 self._display.display(f"New warning: {warning}", color=constants.COLOR_WARN)

@@ -320,6 +320,15 @@ results:
     pruned:
       description: V(true) if the object is not in the manifest and was selected by O(prune).
       type: bool
+plan:
+  description:
+    - The changes as sentences. Each has a C(text), and a C(type) of V(Deletion), V(Lost rights),
+      V(Public access), V(New administrator), V(Grant) or V(Change), in this order.
+    - The diff shows a generated policy as C(buckets), and with C(-v) as its document.
+  returned: success or failure of objects
+  type: list
+  elements: dict
+  version_added: 3.0.0
 leftovers:
   description: The access that an account whose secret key has ended can have granted, and that the
     manifest does not list. Each entry has C(kind), C(name), C(access) and the C(commands) that

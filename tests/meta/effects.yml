@@ -34,6 +34,7 @@ configure minio_preflight:
   - [minio_lock_timeout, 5, run_lock.timeout, 5]
 
 configure minio_configure:
+  - [minio_configure_plan, plan.md, copy.dest, $PWD/plan.md]
   - [minio_api_endpoint, ["https://s3.example.com"], apply.endpoint, ["https://s3.example.com"]]
   - [minio_api_access_key, operator, apply.access_key, operator]
   - [minio_api_secret_key, own-secret, apply.secret_key, own-secret]

@@ -38,6 +38,7 @@ from . import backup_site, grants
 from .denials import Denials
 from .derived import Derived
 from .directory import guard_switch, postpone, translate
+from .effects import Effects, short_diff
 from .foreign import Foreign, spoofed
 from .manifest import MANIFEST, arguments, desired_state, levels, read, validated
 from .prune import PRUNABLE, Pruning
@@ -409,11 +410,12 @@ def run() -> None:
             outcomes += removed + (
                 site.add_rules(client, manifest, outcomes, rules) if site else []
             )
+        effects = Effects(source, outcomes).listed()
         for warning in _unknown_buckets(params["manifest"], source, outcomes):
             module.warn(warning)
     except Problem as problem:
         module.fail_json(msg=str(problem))
-    result = {**report(outcomes), **refused}
+    result = {**report(outcomes), **refused, "plan": effects}
     # In the result's `invocation`, replace the manifest with its number of entries: returning a
     # large manifest would take most of the run time.
     shown = {**params, "manifest": f"{len(outcomes)} objects"}
@@ -427,7 +429,8 @@ def run() -> None:
     if audits:
         result["unlisted"] = [{**one, "drift": params["unlisted"] == "drift"} for one in unlisted]
     if module._diff:
-        result["diff"] = [outcome.diff for outcome in outcomes if outcome.plan.changed]
+        changed = [outcome for outcome in outcomes if outcome.plan.changed]
+        result["diff"] = [one.diff if module._verbosity else short_diff(one) for one in changed]
     if unreachable:
         module.warn(
             f"The server is unreachable, so check mode assumes a new, empty server: {unreachable}"

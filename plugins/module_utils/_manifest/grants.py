@@ -9,6 +9,7 @@ LDAP need no special handling. tests/clients runs real clients against these pol
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 from collections.abc import Collection, Container, Mapping, Sequence
@@ -193,6 +194,16 @@ def granted_by(policy: Mapping[str, Any]) -> dict[str, str]:
         for resource in statement.get("Resource", ())
         if resource.endswith("/*")
     }
+
+
+def written_as(policy: Mapping[str, Any] | None) -> dict[str, str] | None:
+    """Return the `buckets` option that generates exactly this policy, or None."""
+    places = granted_by(policy or {})
+    with contextlib.suppress(NotPossible):
+        forms = (document(parse(places), folder_keys) for folder_keys in (True, False))
+        if not policy or any(canonical.policy(one, principals=False) == policy for one in forms):
+            return places
+    return None
 
 
 def _joined(stored: Mapping[str, Any], values: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -35,16 +35,25 @@ def scopes(source: Snapshot, ending: Sequence[Outcome], outcomes: Sequence[Outco
     accounts can open. A Deny or a condition may narrow that, which is ignored."""
     if source.identities is None:
         return {EVERYTHING}
-    found, rights = set(), _Rights(source, source.identities, outcomes)
+    found, rights = set(), Rights(source, source.identities, outcomes)
     for document in (one for outcome in ending for one in rights.of(outcome.wanted)):
-        for statement in canonical.policy(document, principals=False).get("Statement", ()):
-            if statement["Effect"] != "Allow":
-                continue
-            if any(canonical.covers(statement, f"admin:{action}") for action in _LASTING):
-                return {EVERYTHING}
+        if administers(document):
+            return {EVERYTHING}
+        for statement in _allowing(document):
             if canonical.covers(statement, "s3:PutBucketPolicy"):
                 found |= {PUBLIC + _buckets(name) for name in statement.get("Resource") or ["*"]}
     return found
+
+
+def administers(document: Any) -> bool:
+    """Whether an IAM policy lets its holder change accounts or settings."""
+    actions = [f"admin:{action}" for action in _LASTING]
+    return any(canonical.covers(one, action) for one in _allowing(document) for action in actions)
+
+
+def _allowing(document: Any) -> list[Mapping[str, Any]]:
+    statements = canonical.policy(document, principals=False).get("Statement", ())
+    return [statement for statement in statements if statement["Effect"] == "Allow"]
 
 
 def _buckets(resource: str) -> str:
@@ -52,7 +61,7 @@ def _buckets(resource: str) -> str:
     return pattern.partition("/")[0]
 
 
-class _Rights:
+class Rights:
     """The policies of the cluster and of the manifest. An intruder may have given up its own."""
 
     def __init__(

@@ -15,6 +15,7 @@ from .cluster import Cluster
 from .variables import Data
 lazy from .._output.changes import Changes
 lazy from .._output.failures import command
+lazy from .._output.summary import markdown
 
 # The checks of verify.yml that only warn in a run that has not set up their part.
 CHECKS = {"monitoring": "monitoring", "VIP failover": "balancer", "public names": "public names"}
@@ -148,3 +149,7 @@ class Report:
     def change_lines(self) -> list[str]:
         earlier = [self.cluster.on(node).earlier_changes for node in self.cluster.servers]
         return self._changes.lines(earlier, command("retrieve", context.CLIARGS))
+
+    @property
+    def plan(self) -> str:
+        return markdown(self.cluster.own.applied["plan"], self.cluster.var["minio_cluster_name"])

@@ -8,6 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import groupby
+from operator import itemgetter
 from typing import Any
 
 from ansible_collections.oracle1.minio.plugins.module_utils._common.basics import printable
@@ -19,6 +21,7 @@ PENDING = "Pending: "
 # credentials were written.
 REPEATED = (PENDING, "Capacity: ", "Next: ", "Credentials: ")
 MOST = 6
+MOST_GRANTS = 30
 REMOVED = " (removed)"
 # Modules whose changes the run's summary leaves out, because they are steps towards another change.
 PASSING = ("oracle1.minio.lb_drain", "community.crypto.x509_certificate_pipe")
@@ -37,6 +40,8 @@ class Summary:
     restarts: dict[str, list[str]] = field(default_factory=dict)
     pending: list[str] = field(default_factory=list)
     rotations: list[str] = field(default_factory=list)
+    # The entries of `plan` in the results of the module apply.
+    plan: list[Mapping[str, str]] = field(default_factory=list)
 
     def add(
         self,
@@ -55,6 +60,7 @@ class Summary:
         # A loop's items arrive one by one, and then once more as `results`.
         if not result.get("changed") or ("results" in result and "counts" not in result):
             return
+        self.plan += result.get("plan", []) if "counts" in result else []
         given = {} if "censored" in result else arguments or {}
         for subject, entries in _removed_entries(module, result, given):
             for option, names in entries.items():
@@ -68,13 +74,14 @@ class Summary:
             place = "cluster" if "counts" in result or "requests" in result else host
             self.changes.setdefault(place, []).extend(_objects(module, result, given) or [title])
 
-    def lines(self) -> list[str]:
+    def lines(self, has_failed: bool = False) -> list[str]:
         changed, removed, restarted = (
             ("Would change", "Would remove", "Would restart or reload")
             if self.check_mode
             else ("Changed", "Removed", "Restarted or reloaded")
         )
-        lines = [
+        lines = _of_plan(self.plan)
+        lines += [
             f"{changed} on {host}: {_some(names)}" for host, names in sorted(self.changes.items())
         ]
         lines += [
@@ -84,7 +91,29 @@ class Summary:
         lines += [f"{restarted} {unit}: {_some(hosts)}" for unit, hosts in self.restarts.items()]
         rotated = "Would rotate" if self.check_mode else "Rotated"
         lines += [f"{rotated} the secret key of {text}" for text in self.rotations]
-        return list(map(printable, (lines or [f"{changed} nothing."]) + self.pending))
+        nothing = (
+            "The plan is incomplete." if self.check_mode and has_failed else f"{changed} nothing."
+        )
+        return list(map(printable, (lines or [nothing]) + self.pending))
+
+
+def _of_plan(plan: Sequence[Mapping[str, str]]) -> list[str]:
+    """Every risk, and the first grants. The later lines name the other changes."""
+    risks = [one for one in plan if one["type"] not in ("Grant", "Change")]
+    grants = [one for one in plan if one["type"] == "Grant"]
+    lines = [f"{one['type']}: {one['text']}" for one in risks + grants[:MOST_GRANTS]]
+    more = len(grants) - MOST_GRANTS
+    return lines + [f"Grant: {more} more, which minio_configure_plan writes into a file"] * (
+        more > 0
+    )
+
+
+def markdown(plan: Sequence[Mapping[str, str]], cluster: str) -> str:
+    """The whole plan, for a pull request. Nothing in a code block is markup."""
+    lines = [f"### Plan for {cluster}", ""]
+    for kind, entries in groupby(plan, itemgetter("type")):
+        lines += [f"**{kind}**", "", *(f"    {printable(one['text'])}" for one in entries), ""]
+    return "\n".join(lines if plan else [*lines, "No changes.", ""])
 
 
 def _removed_entries(

@@ -12,6 +12,9 @@ minio_configure_manifest_file: ""
 # A user goes with its access keys. Objects that are still in use and buckets that are not empty are kept, and fail the run.
 minio_configure_prune: []
 
+# A file on the controller for the changes as Markdown, such as the plan of --check for a pull request.
+minio_configure_plan: ""
+
 # What drift.yml does with access that the manifest does not grant: `report` lists it, `drift` also exits with 2, and `ignore` omits it.
 minio_configure_unlisted: report
 

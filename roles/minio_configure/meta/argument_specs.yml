@@ -23,6 +23,11 @@ argument_specs:
             because Ansible parses every file there as an inventory source.
         type: str
         default: ""
+      minio_configure_plan:
+        description: A file on the controller for the changes as Markdown, such as the plan of C(--check) for a pull request.
+        type: str
+        default: ""
+        version_added: 3.0.0
       minio_configure_unlisted:
         description: What C(drift.yml) does with access that the manifest does not grant. V(report) lists it, and V(drift) also exits with 2.
         type: str

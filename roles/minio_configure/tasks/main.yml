@@ -18,6 +18,25 @@
 - name: Reconcile the manifest
   ansible.builtin.import_tasks: reconcile.yml
 
+- name: End if there is no plan to write, and no setting needs a restart
+  ansible.builtin.meta: end_role
+  when: not minio_configure_plan and not __minio_configure_restart
+
+- name: Write the plan as Markdown
+  ansible.builtin.copy:
+    content: "{{ __minio.report.plan }}"
+    dest: "{{ minio_configure_plan | expanduser | realpath }}"
+    mode: "0644"
+  check_mode: false
+  changed_when: false
+  diff: false
+  delegate_to: localhost
+  run_once: true
+  vars:
+    ansible_become: false
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+  when: minio_configure_plan | length > 0
+
 - name: End if no setting needs a restart
   ansible.builtin.meta: end_role
   when: not __minio_configure_restart
