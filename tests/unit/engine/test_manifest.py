@@ -310,10 +310,10 @@ def test_error_for_a_non_unicode_manifest_file_names_the_line_and_suggests_utf8(
 
 
 def test_conflict_between_a_manifest_file_and_a_variable_is_rejected():
-    variable = {"buckets": [{"name": "a", "quota": "1GiB"}]}
-    found = problems({"variable": variable, "f.yml": "buckets: [{name: a, quota: 2GiB}]"})
+    variable = {"buckets": [{"name": "abc", "quota": "1GiB"}]}
+    found = problems({"variable": variable, "f.yml": "buckets: [{name: abc, quota: 2GiB}]"})
     assert found == [
-        "bucket a: variable and f.yml set different values for quota; set it in only one of these two manifests"
+        "bucket abc: variable and f.yml set different values for quota; set it in only one of these two manifests"
     ]
 
 

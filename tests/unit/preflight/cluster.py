@@ -7,11 +7,10 @@ from __future__ import annotations
 
 import copy
 import typing as t
-from pathlib import Path
-
-import yaml
+from unittest.mock import MagicMock
 
 from ansible_collections.oracle1.minio.plugins.module_utils._facts.ownership import PROGRAMS
+from ansible_collections.oracle1.minio.plugins.plugin_utils._model.preflight import Preflight
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     hosts as preflight_hosts,
 )
@@ -19,13 +18,8 @@ from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import (
     variables as preflight_variables,
 )
 
-TASKS = Path(__file__).parents[3] / "roles/minio_preflight/tasks/variables.yml"
-# The dict of per-host settings that the role minio_preflight passes to its checks. It is read from the role's task file, so that the tests use the real keys.
-(INPUTS,) = (
-    task["ansible.builtin.set_fact"]["__minio_preflight_inputs"]
-    for task in yaml.safe_load(TASKS.read_text(encoding="utf-8"))
-    if "__minio_preflight_inputs" in task.get("ansible.builtin.set_fact", {})
-)
+# The keys of the per-host settings that the role minio_preflight really passes to its checks.
+INPUTS = list(Preflight(MagicMock(), MagicMock()).inputs)
 NODES = ["minio1", "minio2", "minio3"]
 GROUPS = {"minio_server": NODES, "minio_lb": ["lb1"]}
 PORTS = {
