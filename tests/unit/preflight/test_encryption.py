@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+from pathlib import Path
 
 import pytest
 import yaml
@@ -13,9 +14,9 @@ import yaml
 from ansible_collections.oracle1.minio.plugins.module_utils._facts import encryption as on_node
 from ansible_collections.oracle1.minio.plugins.plugin_utils._preflight import encryption
 from ansible_collections.oracle1.minio.plugins.plugin_utils._secrets import derive
-from tests.unit.preflight.cluster import MASTER, NODES, TASKS, check_hosts
+from tests.unit.preflight.cluster import MASTER, NODES, check_hosts
 
-DEFAULTS = TASKS.parents[2] / "minio_cluster/defaults/main.yml"
+DEFAULTS = Path(__file__).parents[3] / "roles/minio_cluster/defaults/main.yml"
 FILE = "/etc/minio/encryption.key"
 
 
