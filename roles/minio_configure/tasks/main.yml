@@ -35,7 +35,7 @@
   vars:
     ansible_become: false
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
-  when: minio_configure_plan | length > 0
+  when: minio_configure_plan is truthy
 
 - name: End if no setting needs a restart
   ansible.builtin.meta: end_role
