@@ -202,6 +202,7 @@ RULES = [
     ({}, "has no action"),
     ({"expire_delete_marker": False}, "has no action"),
     ({"prefix": "x", "tags": {}}, "has no action"),
+    ({"id": "", "expire_days": 1}, "the id is empty"),
     ({"id": "x" * 256, "expire_days": 1}, "a rule id must have at most 255 bytes"),
     ({"id": "é" * 128, "expire_days": 1}, "a rule id must have at most 255 bytes"),
     ({"id": "é" * 127, "expire_days": 1}, None),

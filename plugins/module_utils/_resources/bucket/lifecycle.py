@@ -98,6 +98,8 @@ def _canonical(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _problem(rule: Mapping[str, Any]) -> str | None:
+    if not rule["id"]:
+        return "the id is empty: give one, or leave the option out"
     problem = shared.problem(rule) or overflow(rule)
     if problem:
         return problem
@@ -197,7 +199,7 @@ def _with_ids(rules: list[Any]) -> list[Any]:
     seen: Counter[str] = Counter()
     named = []
     for rule in rules:
-        if isinstance(rule, Mapping) and rule.get("id", "") == "":
+        if isinstance(rule, Mapping) and "id" not in rule:
             scope = [rule.get(name) or None for name in _FILTER]
             actions = [name for name in _ACTIONS if rule.get(name)]
             key = json.dumps([scope, actions], default=str)
@@ -225,6 +227,8 @@ def _translated(rule: Mapping[str, Any]) -> dict[str, Any]:
     for option, path in _PLACES.items():
         if option.endswith("_date") and inner(element, *path):
             found[option] = inner(element, *path)
+    if "ID" not in rule:
+        del found["id"]
     if found.pop("unsupported", None):
         found["abort_incomplete_multipart_days"] = 1
     return found
