@@ -41,7 +41,7 @@ Policy = Mapping[str, Any]
 
 
 def short_diff(outcome: Outcome) -> dict[str, Any]:
-    """Show a generated policy as the option `buckets`, unless somebody has changed it."""
+    """Show a generated policy as the option `buckets`, unless it was edited manually."""
     diff, written = outcome.diff, _grants(outcome)
     for side, places in zip(("before", "after"), written or ()):
         if diff[side].pop("policy", None):
@@ -134,7 +134,7 @@ class Effects:
         )
         if kind == "group" and gained("members") and (names := powerful(held or ())):
             yield f"{join(gained('members'))} in {subject}, which has {join(names)}"
-        # A new policy gives nothing until somebody gets it.
+        # A new policy grants nothing until it is attached.
         if (
             kind == "policy"
             and before

@@ -154,6 +154,9 @@ class Validation:
             self.unchecked.append("the actions and condition keys that this release knows")
 
         def is_about_a_secret(problem: str) -> bool:
+            # A key is wrong whatever its value is, and the advice lists the valid keys.
+            if ": unknown key " in problem:
+                return False
             keys = (
                 key
                 for entry in (problem.partition(": ")[0], *parts)

@@ -90,6 +90,21 @@ minio_configure_manifest_team:
         assert re.search(f"Not checked: .*{named}", said), said
 
 
+def test_unknown_key_is_an_error_beside_and_with_a_secret_of_the_vault(validate):
+    errors, _said = validate(
+        team="""\
+minio_configure_manifest_team:
+  users:
+    - {name: one, secret_kye: "{{ vault_key }}"}
+    - {name: two, secret_key: "{{ vault_key }}", colour: red}
+"""
+    )
+    assert [line.split(": ")[2] for line in errors] == [
+        "unknown key secret_kye",
+        "unknown key colour",
+    ]
+
+
 def test_all_errors_come_at_once_each_with_its_line(validate):
     errors, _said = validate(web=SLIPS)
     expected = {
